@@ -21,6 +21,7 @@ const down = (ip: string): Row => replicaRow(ip, { flags: 'slave,s_down', 'maste
 const viewOfDown = [down('10.0.0.2'), replicaRow('10.0.0.3')];
 const seeingDown = [1, 2, 3].map((number) => aSentinel(number, { replicas: viewOfDown }));
 
+const syncDelay = { 'repl-diskless-sync': 'yes', 'repl-diskless-sync-delay': 5 };
 const memory = { maxmemory: 1_000_000, maxmemory_policy: 'noeviction' };
 
 /** A title, the change to a healthy snapshot, and the expected findings as `severity rule`. */
@@ -445,6 +446,16 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
   [
     'only RDB persistence is on',
     nodes({ '10.0.0.2': { config: config({ appendonly: 'no', save: '3600 1' }) } }),
+    ['warning persistence'],
+  ],
+  [
+    'a full synchronization is delayed',
+    nodes({ '10.0.0.2': { config: config(syncDelay) } }),
+    ['warning min-replicas'],
+  ],
+  [
+    'the delay does not apply',
+    nodes({ '10.0.0.2': { config: config({ ...syncDelay, 'repl-diskless-sync': 'no' }) } }),
     [],
   ],
   [

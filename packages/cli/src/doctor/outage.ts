@@ -1,4 +1,5 @@
 import { addressKey, sameAddress } from '@switchmaster/core';
+import { lossOnResync } from '@switchmaster/core/internal';
 import { type Row, toNumber } from '../replies.ts';
 import type { Precondition } from './advice.ts';
 import {
@@ -74,9 +75,25 @@ export function isFailingOver(snapshot: Snapshot): boolean {
   return monitoringSentinels(snapshot).some(({ master }) => hasFlag(master, 'failover_in_progress'));
 }
 
+/** The replicas that may have writes which the master lost in a restart. They delete them when they synchronize. */
+export function replicasAheadOfMaster(snapshot: Snapshot): NodeSnapshot[] {
+  const master = masterOf(snapshot);
+  return snapshot.nodes.filter(
+    ({ info, replicates }) => master && replicates && lossOnResync(master.info, info) !== 'none',
+  );
+}
+
+/** Whether the master has restarted with old data, and no replica has copied that data yet. */
+export function isMasterOutdated(snapshot: Snapshot): boolean {
+  const hasReplica = masterOf(snapshot)?.replicas.some((row) => row.get('state') === 'online');
+  return !hasReplica && replicasAheadOfMaster(snapshot).length > 0;
+}
+
 /** The precondition of most advice: a change during an outage may prolong it. */
 export const masterIsHealthy: Precondition = (snapshot) => {
   if (isFailingOver(snapshot)) return 'Wait until the failover has finished, then run the doctor again.';
+  if (isMasterOutdated(snapshot))
+    return 'Change nothing while only the replicas may have the newest data. See the rule replica-link first.';
   const state = masterState(snapshot);
   if (state === 'healthy') return undefined;
   return state === 'unknown'

@@ -19,6 +19,8 @@ const parameters = [
   'min-replicas-to-write',
   'notify-keyspace-events',
   'protected-mode',
+  'repl-diskless-sync',
+  'repl-diskless-sync-delay',
   'replica-priority',
   'replica-read-only',
   'save',

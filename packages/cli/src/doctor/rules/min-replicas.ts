@@ -6,7 +6,8 @@ import { count, list } from '../format.ts';
 
 export const minReplicas: Rule = {
   name: 'min-replicas',
-  summary: 'A min-replicas-to-write that is 0, or that stops writes when one node is down.',
+  summary:
+    'A min-replicas-to-write that is 0, stops writes when one node is down, or waits for repl-diskless-sync-delay.',
   check({ nodes }) {
     const replicas = nodes.length - 1;
     const known = nodes.filter(({ config }) => config.has('min-replicas-to-write'));
@@ -19,6 +20,7 @@ export const minReplicas: Rule = {
       [nodesWhere((minimum) => minimum === 0), replicas > 1 ? disabled : disabledWithOneReplica],
       [nodesWhere((minimum) => minimum > replicas), tooHigh],
       [nodesWhere((minimum) => minimum === replicas), noSpareReplica],
+      [nodesWhere((minimum) => minimum > 0).filter((node) => syncDelayOf(node) > 0), delayedSync],
     ];
     return findings.flatMap(([found, describe]) => (found.length > 0 ? [describe(found, replicas)] : []));
   },
@@ -30,6 +32,13 @@ function minimumOf({ config }: NodeSnapshot): number {
   return toNumber(config.get('min-replicas-to-write')) ?? 0;
 }
 
+/** How many seconds the node waits before it starts a full synchronization. */
+function syncDelayOf({ config }: NodeSnapshot): number {
+  return config.get('repl-diskless-sync') === 'yes'
+    ? (toNumber(config.get('repl-diskless-sync-delay')) ?? 0)
+    : 0;
+}
+
 const whyDisabled =
   'A master that is cut off by a network partition keeps acknowledging writes. They are all lost when it is demoted.';
 
@@ -38,7 +47,11 @@ function disabled(nodes: readonly NodeSnapshot[]): Finding {
     severity: 'warning',
     what: `min-replicas-to-write is 0 at ${list(addressesOf(nodes))}.`,
     why: whyDisabled,
-    todo: setMinimum('Make the master reject writes while no replica is connected.', nodes, 1),
+    todo: setMinimum(
+      'To limit that loss, make the master reject writes while no replica is connected. This is a trade-off: after each failover, writes then wait until a replica has synchronized, which can include repl-diskless-sync-delay and a copy of all data.',
+      nodes,
+      1,
+    ),
     about: addressesOf(nodes),
   };
 }
@@ -77,6 +90,22 @@ function noSpareReplica(nodes: readonly NodeSnapshot[], replicas: number): Findi
     what: `min-replicas-to-write at ${list(addressesOf(nodes))} equals the number of replicas, ${replicas}.`,
     why: 'If any node crashes, the master rejects every write (NOREPLICAS) until that node is back.',
     todo: setMinimum('Add a replica, or lower it.', nodes, replicas - 1),
+    about: addressesOf(nodes),
+  };
+}
+
+function delayedSync(nodes: readonly NodeSnapshot[]): Finding {
+  const hasAof = nodes.every(({ config }) => config.get('appendonly') === 'yes');
+  return {
+    severity: 'warning',
+    what: `repl-diskless-sync-delay at ${list(addressesOf(nodes))} adds up to ${Math.max(...nodes.map(syncDelayOf))} s to the write pause of a failover.`,
+    why: 'With min-replicas-to-write, a new master rejects writes until a replica has synchronized. After SENTINEL FAILOVER, that usually takes a full synchronization, which starts only after this delay.',
+    todo: hasAof
+      ? {
+          text: 'Set the delay to 0.',
+          commands: persist(nodes, ['CONFIG', 'SET', 'repl-diskless-sync-delay', 0]),
+        }
+      : "Set appendonly yes first, then run the doctor again. Keep the delay until then: if the master restarts with old data, it is the only time in which a failover can save the replicas' data.",
     about: addressesOf(nodes),
   };
 }

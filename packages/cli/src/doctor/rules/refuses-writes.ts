@@ -2,8 +2,9 @@ import { formatAddress } from '@switchmaster/core';
 import { parseFields, toNumber } from '../../replies.ts';
 import { type Advice, runAt } from '../advice.ts';
 import { bytes, count } from '../format.ts';
-import { masterState } from '../outage.ts';
+import { isMasterOutdated, masterState } from '../outage.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
+import { outdatedMasterAdvice } from '../recovery/outdated-master.ts';
 import { replicasByRecency } from '../recovery/newest-data.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
@@ -18,7 +19,7 @@ export const refusesWrites: Rule = {
     const master = masterOf(snapshot);
     const unavailable = master ? checkAvailability(master, snapshot) : [];
     const checks = [checkPause, checkMemory, checkDisk, checkReplicas];
-    const rejections = master?.role === 'master' ? checks.flatMap((check) => check(master)) : [];
+    const rejections = master?.role === 'master' ? checks.flatMap((check) => check(master, snapshot)) : [];
     const failingReplicas = replicasOf(snapshot).filter(rejectsPingWithMisconf).map(replicaDiskError);
     return [...(unavailable.length > 0 ? unavailable : rejections), ...failingReplicas];
   },
@@ -139,7 +140,7 @@ function replicaDiskError({ address }: NodeSnapshot): Finding {
   };
 }
 
-function checkReplicas(master: NodeSnapshot): Finding[] {
+function checkReplicas(master: NodeSnapshot, snapshot: Snapshot): Finding[] {
   // INFO has this field only while min-replicas-to-write is at least 1.
   const inSync = toNumber(master.info.get('min_slaves_good_slaves'));
   const minimum = toNumber(master.config.get('min-replicas-to-write')) ?? 1;
@@ -149,10 +150,12 @@ function checkReplicas(master: NodeSnapshot): Finding[] {
       master,
       `has ${count(inSync, 'replica')} in sync, but min-replicas-to-write requires ${minimum}`,
       'It rejects every write (NOREPLICAS).',
-      {
-        text: 'Bring the replicas back, or lower the setting to accept writes at once. Other findings say what is wrong with the replicas.',
-        commands: runAt([master], ['CONFIG', 'SET', 'min-replicas-to-write', inSync]),
-      },
+      isMasterOutdated(snapshot)
+        ? outdatedMasterAdvice(snapshot)
+        : {
+            text: 'Bring the replicas back, or lower the setting to accept writes at once. Other findings say what is wrong with the replicas.',
+            commands: runAt([master], ['CONFIG', 'SET', 'min-replicas-to-write', inSync]),
+          },
     ),
   ];
 }

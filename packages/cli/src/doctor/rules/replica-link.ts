@@ -1,5 +1,6 @@
-import { masterState } from '../outage.ts';
-import type { Rule } from '../rule.ts';
+import { isMasterOutdated, masterState, replicasAheadOfMaster } from '../outage.ts';
+import { outdatedMasterAdvice } from '../recovery/outdated-master.ts';
+import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
   isConnected,
@@ -14,10 +15,12 @@ import { list, plural } from '../format.ts';
 
 export const replicaLink: Rule = {
   name: 'replica-link',
-  summary: 'Replicas whose link to the master is down.',
+  summary: 'Replicas whose link to the master is down, or that have newer data than a restarted master.',
   check(snapshot) {
     // In an outage every replica has lost its link, and can still be promoted.
     if (masterState(snapshot) !== 'healthy') return [];
+    const ahead = replicasAheadOfMaster(snapshot);
+    if (ahead.length > 0) return [newerThanMaster(snapshot, ahead)];
     // Another rule reports replicas that are down.
     const replicas = replicasOf(snapshot).filter((node) => !isDown(snapshot, node));
     const disconnected = replicas.filter((node) => isLinkDown(snapshot, node));
@@ -36,6 +39,16 @@ export const replicaLink: Rule = {
     ];
   },
 };
+
+function newerThanMaster(snapshot: Snapshot, ahead: readonly NodeSnapshot[]): Finding {
+  return {
+    severity: isMasterOutdated(snapshot) ? 'problem' : 'warning',
+    what: `The master has restarted, and ${list(addressesOf(ahead))} may have writes that it lost.`,
+    why: "A replica replaces its data with the master's when it synchronizes, usually within seconds.",
+    todo: outdatedMasterAdvice(snapshot),
+    about: addressesOf(ahead),
+  };
+}
 
 function isLinkDown(snapshot: Snapshot, node: NodeSnapshot): boolean {
   if (!isQueryable(node))
