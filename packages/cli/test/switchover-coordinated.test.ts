@@ -32,10 +32,10 @@ describe('the failover command', () => {
         master,
         candidate: master,
         preferences: [],
-        patience: undefined,
+        downAfterOverride: undefined,
         downAfterMs: 1000,
       },
-      ...{ sentinels: [{ host, port }], coordinated, forgetful: [] },
+      ...{ sentinels: [{ host, port }], coordinated, withoutConfigFile: [] },
     };
     using scene = new SwitchoverContext(servers, plan, limits);
     sentinel.reply('sentinel failover', () => '+OK\r\n');

@@ -135,10 +135,19 @@ describe('a plan', () => {
         options,
         {
           downAfterMs: 8000,
-          patience: { sentinel: { host: '10.0.1.2', port: 26_379 }, downAfterMs: 20_001, before: 8000 },
+          downAfterOverride: {
+            sentinel: { host: '10.0.1.2', port: 26_379 },
+            downAfterMs: 20_001,
+            before: 8000,
+          },
         },
       ],
-      ['lists nodes without a config file', withFirst({ config_file: '' }), options, { forgetful: [first] }],
+      [
+        'lists nodes without a config file',
+        withFirst({ config_file: '' }),
+        options,
+        { withoutConfigFile: [first] },
+      ],
       [
         'records the shortest down-after-milliseconds',
         surveyWith(healthy, [
@@ -147,7 +156,7 @@ describe('a plan', () => {
           aSentinel(3, { master: masterRow({ 'down-after-milliseconds': 900 }) }),
         ]),
         options,
-        { downAfterMs: 900, patience: undefined },
+        { downAfterMs: 900, downAfterOverride: undefined },
       ],
     ];
 

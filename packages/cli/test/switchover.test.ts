@@ -64,6 +64,12 @@ describe('a switchover', () => {
     expect(await priorities(cluster)).toEqual([100, 100, 100]);
   });
 
+  test('with --dry-run --json keeps the released keys of the plan', async () => {
+    const { report } = await switchover(cluster, '--dry-run');
+    expect(report).toMatchObject({ plan: { forgetful: [] } });
+    expect(JSON.stringify(report)).not.toMatch(/downAfterOverride|withoutConfigFile/);
+  });
+
   test('is rolled back by Ctrl-C before writes are paused', async () => {
     const master = await cluster.master();
     const abort = new AbortController();

@@ -49,7 +49,7 @@ with 0 on Ctrl-C and SIGTERM. See docs/guard.md for when to use it.`;
 export function registerGuard(program: Command, context: Context): void {
   const command = program
     .command('guard')
-    .summary('fail over within half a second when the master crashes')
+    .summary('fail over as soon as the master crashes')
     .description(
       'Monitors the master. When its process is gone, starts a failover without waiting for down-after-milliseconds.',
     )

@@ -1,4 +1,4 @@
-import { formatAddress, type Resolver } from '@switchmaster/core';
+import { formatAddress, sameAddress, type Resolver } from '@switchmaster/core';
 import { minDownAfterMs } from '@switchmaster/core/internal';
 import { bytes, duration } from '../doctor/format.ts';
 import type { Output } from '../output.ts';
@@ -31,7 +31,10 @@ export class GuardLog {
     resolver.on('loss', ({ at, ...event }) => {
       if (!event.final) return;
       const lost = event.bytes === undefined ? 'an unknown amount' : bytes(event.bytes);
-      this.event('loss', event, `Writes lost with the old master ${formatAddress(event.from)}: ${lost}.`, at);
+      const cause = sameAddress(event.from, event.to)
+        ? 'in the restart of the master'
+        : 'with the old master';
+      this.event('loss', event, `Writes lost ${cause} ${formatAddress(event.from)}: ${lost}.`, at);
     });
     resolver.on('error', ({ code, message }) => this.error(code, message));
   }

@@ -79,7 +79,10 @@ export function registerResume(program: Command, context: Context): void {
     if (pauseOf(snapshot) && !isMasterUp(snapshot)) {
       output.note(describeFailover(snapshot));
       requireConsent(context, options);
-      if (!(await confirm(context, output, options))) return void (context.exitCode = exitCodes.interrupted);
+      if (!(await confirm(context, output, options))) {
+        context.exitCode = exitCodes.interrupted;
+        return;
+      }
     }
     context.exitCode = await resume(deployment, snapshot, output);
   });

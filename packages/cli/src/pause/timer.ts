@@ -90,7 +90,10 @@ export class PauseTimer implements Disposable {
     const key = addressKey(address);
     const existing = this.#subscriptions.get(key);
     // The `PING` keeps firewalls from dropping the idle connection, and detects a connection that was dropped.
-    if (existing) return void (await existing.request('PING'));
+    if (existing) {
+      await existing.request('PING');
+      return;
+    }
     const connection = await this.#servers.connect('sentinel', address);
     try {
       await connection.subscribe(['+set'], (_, payload) => this.#onSet(address, payload));

@@ -12,7 +12,7 @@ import { pauseOf, formatPause } from '../pause/state.ts';
 import { runSwitchover } from './run.ts';
 import { effectiveMaxPause, minPauseMs } from './pause.ts';
 import { decide, type Decision, type Plan, stop, type Stop } from './plan.ts';
-import { conclusion, planLines, progressLine, reportOf, stepLine } from './report.ts';
+import { conclusion, planJson, planLines, progressLine, reportOf, stepLine } from './report.ts';
 import { findRenamed } from './renamed.ts';
 import { findMissingPermissions } from './permissions.ts';
 import { problemsOf } from './safety.ts';
@@ -124,7 +124,7 @@ function refuse({ reasons, isForceable }: Stop, output: Output): ExitCode {
 }
 
 function reportDryRun(plan: Plan, output: Output): ExitCode {
-  output.json({ verdict: 'dry-run', plan });
+  output.json({ verdict: 'dry-run', plan: planJson(plan) });
   output.text('Nothing was changed (--dry-run).');
   return exitCodes.ok;
 }

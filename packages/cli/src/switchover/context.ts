@@ -67,7 +67,7 @@ export class SwitchoverContext implements Disposable {
       ...override,
       connection: new ReconnectingConnection(servers, 'node', override.address),
     }));
-    const override = plan.patience;
+    const override = plan.downAfterOverride;
     this.downAfterOverride = override && {
       ...override,
       connection: new ReconnectingConnection(servers, 'sentinel', override.sentinel),

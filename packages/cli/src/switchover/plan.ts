@@ -46,7 +46,7 @@ export interface DownAfterOverride {
   readonly before: number;
 }
 
-/** What a switchover will do. `--dry-run --json` prints it, so the field names are public. */
+/** What a switchover will do. `--dry-run --json` prints it, so a renamed field needs its old key in `planJson()`. */
 export interface Plan {
   readonly name: string;
   readonly master: NodeAddress;
@@ -59,12 +59,12 @@ export interface Plan {
    * A temporary `down-after-milliseconds` for one sentinel. It is needed if, with the current settings, no sentinel
    * would demote the old master should this process crash. See `demotesAfterPause()`.
    */
-  readonly patience: DownAfterOverride | undefined;
+  readonly downAfterOverride: DownAfterOverride | undefined;
   /** The shortest `down-after-milliseconds` of the sentinels. */
   readonly downAfterMs: number;
   readonly coordinated: boolean;
   /** Nodes without a config file, which lose their new role when they restart. */
-  readonly forgetful: readonly NodeAddress[];
+  readonly withoutConfigFile: readonly NodeAddress[];
 }
 
 /** A refusal, because the switchover would not be safe. */
@@ -99,10 +99,10 @@ export function decide(snapshot: Snapshot, options: SwitchoverOptions): Decision
       candidate: candidate.address,
       sentinels: sentinels.map(({ address }) => address),
       preferences: priorityOverrides(candidate, replicas),
-      patience: options.coordinated ? undefined : downAfterOverride(sentinels),
+      downAfterOverride: options.coordinated ? undefined : downAfterOverride(sentinels),
       downAfterMs: minDownAfter(snapshot),
       coordinated: options.coordinated,
-      forgetful: [master, candidate].filter(lacksConfigFile).map(({ address }) => address),
+      withoutConfigFile: [master, candidate].filter(lacksConfigFile).map(({ address }) => address),
     },
   };
 }

@@ -28,7 +28,11 @@ export async function pollUntil<T>(check: () => Promise<T | undefined>, options:
     await sleep(options.intervalMs, undefined, { signal: options.signal });
   } while (performance.now() < options.deadline);
   const why = failure instanceof Error ? `: ${failure.message}` : '';
-  throw new Error(`timed out waiting for ${options.what}${why}`, { cause: failure });
+  throw new PollTimeoutError(`timed out waiting for ${options.what}${why}`, { cause: failure });
+}
+
+export class PollTimeoutError extends Error {
+  override readonly name: string = 'PollTimeoutError';
 }
 
 /** An error that `pollUntil()` does not retry. */

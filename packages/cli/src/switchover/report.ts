@@ -33,9 +33,23 @@ export function reportOf(
   };
 }
 
+/** The plan as `--dry-run --json` prints it, with the released keys. */
+export function planJson({ downAfterOverride, withoutConfigFile, ...rest }: Plan): object {
+  return { ...rest, patience: downAfterOverride, forgetful: withoutConfigFile };
+}
+
 /** Describes the plan, for the confirmation prompt. */
 export function planLines(
-  { name, master, candidate, sentinels, preferences, patience: downAfter, coordinated, forgetful }: Plan,
+  {
+    name,
+    master,
+    candidate,
+    sentinels,
+    preferences,
+    downAfterOverride: downAfter,
+    coordinated,
+    withoutConfigFile,
+  }: Plan,
   maxPauseMs: number,
   width: number,
 ): string[] {
@@ -60,7 +74,7 @@ export function planLines(
           ? `tells sentinel ${leader} to run a coordinated failover to ${to}; clients may get READONLY until the sentinels announce it`
           : `tells sentinel ${leader} to promote ${to} once it is in sync`,
         `makes ${from} a replica and disconnects its clients, which then reconnect to the new master`,
-        ...forgetful.map(
+        ...withoutConfigFile.map(
           (address) =>
             `cannot persist the new role of ${formatAddress(address)}, which has no config file: after a restart it has its original role until the sentinels correct it`,
         ),

@@ -11,6 +11,8 @@ export type Role =
       /** The address of the replica's master. */
       readonly of: NodeAddress | undefined;
       readonly isLinkUp: boolean;
+      /** Whether it is waiting for its master's snapshot, receiving it or loading it. */
+      readonly isSyncing: boolean;
     };
 
 export async function queryRole(connection: ReconnectingConnection): Promise<Role> {
@@ -30,6 +32,7 @@ export function parseRole(reply: Reply, label: string): Role {
     offset: toOffset(offset),
     of: toAddress(host, port),
     isLinkUp: state === 'connected',
+    isSyncing: state === 'handshake' || state === 'sync',
   };
 }
 

@@ -1,13 +1,30 @@
-import { sameAddress } from '@switchmaster/core';
+import { formatAddress, sameAddress } from '@switchmaster/core';
+import { list } from '../doctor/format.ts';
+import { parseFields, parseInfo } from '../replies.ts';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { whileDetectingDownReplicas } from './down-replicas.ts';
 import { leadsFailover } from './promotion.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
-import { pollUntil } from './poll.ts';
+import { PollTimeoutError, pollUntil } from './poll.ts';
 
-/** Checks that the candidate is a master, the old master replicates it, and the sentinels can fail over again. */
+/**
+ * Checks the result. A full synchronization takes as long as the data requires, and the leader's failover lasts until
+ * it has ended. So one that is still running at the timeout is not a failure.
+ */
 export async function verify(context: SwitchoverContext): Promise<string> {
+  try {
+    return await awaitCompletion(context);
+  } catch (error) {
+    const syncing =
+      error instanceof PollTimeoutError ? await replicasInFullSync(context).catch(() => []) : [];
+    if (syncing.length === 0) throw error;
+    return `a full synchronization of ${list(syncing)} is still running; wait for it before you stop a node`;
+  }
+}
+
+/** Waits until the candidate is a master, the old master replicates it, and the sentinels can fail over again. */
+async function awaitCompletion(context: SwitchoverContext): Promise<string> {
   const { master, candidate, plan, limits } = context;
   let deadline = performance.now() + limits.verifyMs;
   const waitFor = async (what: string, check: () => Promise<boolean>): Promise<void> => {
@@ -45,4 +62,17 @@ async function queryReadiness(
   } catch {
     return 'unavailable';
   }
+}
+
+/** The replicas that the new master is synchronizing. Empty if the old master is not connected to it. */
+async function replicasInFullSync({ master, candidate, plan }: SwitchoverContext): Promise<string[]> {
+  const info = parseInfo(await candidate.request('INFO', 'replication'));
+  const old = await queryRole(master);
+  const isFollowing = old.kind === 'replica' && old.of !== undefined && sameAddress(old.of, plan.candidate);
+  if (info.get('role') !== 'master' || !isFollowing) return [];
+  const rows = [...info].filter(([field]) => /^slave\d+$/.test(field)).map(([, value]) => parseFields(value));
+  // A replica that is loading the snapshot is listed as online, but has not acknowledged an offset yet.
+  const syncing = rows.filter((row) => row.get('state') !== 'online' || row.get('offset') === '0');
+  if (!old.isLinkUp && !old.isSyncing) return [];
+  return syncing.map((row) => formatAddress({ host: row.get('ip') ?? '', port: Number(row.get('port')) }));
 }

@@ -32,7 +32,10 @@ async function follow(
   ...more: readonly string[]
 ): Promise<void> {
   expect(finding.todo).toContain(command);
-  if (finding.commands?.length) return void (await new Operator({ password: nodePassword }).follow(finding));
+  if (finding.commands?.length) {
+    await new Operator({ password: nodePassword }).follow(finding);
+    return;
+  }
   const [name = '', ...rest] = command.split(' ');
   for (const server of at) await server.command(name, ...rest, ...more);
 }

@@ -1,0 +1,33 @@
+import { createServers } from '@switchmaster/core';
+import { eventually, startCluster } from '@switchmaster/testing';
+import { expect, test } from 'vitest';
+import { defaultLimits, SwitchoverContext } from './context.ts';
+import { verify } from './verification.ts';
+
+test('a running full synchronization passes the verification, but a broken link does not', async () => {
+  await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
+  const { name, sentinels } = cluster;
+  const [candidate, old] = cluster.nodes;
+  if (!candidate || !old) throw new Error('Expected two nodes.');
+  const plan = {
+    ...{ name, sentinels, master: old, candidate, preferences: [], withoutConfigFile: [] },
+    ...{ downAfterOverride: undefined, downAfterMs: 30_000, coordinated: false },
+  };
+  const limits = { ...defaultLimits, maxPauseMs: 5000, verifyMs: 100 };
+  using context = new SwitchoverContext(createServers({ name, sentinels }), plan, limits);
+  await candidate.command('CONFIG', 'SET', 'repl-diskless-sync', 'yes');
+  await candidate.command('CONFIG', 'SET', 'repl-diskless-sync-delay', 60);
+  const startFullSync = async (): Promise<void> => {
+    await old.command('REPLICAOF', 'NO', 'ONE');
+    await old.command('REPLICAOF', candidate.host, candidate.port);
+  };
+
+  await startFullSync();
+  await eventually(async () =>
+    expect(await verify(context)).toContain(`synchronization of ${old.address} is still running`),
+  );
+
+  await old.command('CONFIG', 'SET', 'masterauth', 'wrong');
+  await startFullSync();
+  await expect(verify(context)).rejects.toThrow('timed out');
+});
