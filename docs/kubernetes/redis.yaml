@@ -51,7 +51,9 @@ data:
       state=$(timeout 2 redis-cli ${leader:=$own} --raw SENTINEL MASTER mymaster)
       if ! echo "$state" | grep -q failover_in_progress; then
         echo "$state" | grep -qxF "$me" || exit 0
-        timeout 2 redis-cli $leader SENTINEL FAILOVER mymaster
+        # The pause keeps the other replica from getting ahead of the new master, which would need a full synchronization.
+        timeout 2 redis-cli $leader SENTINEL FAILOVER mymaster | grep -qx OK &&
+          timeout 2 redis-cli -p 6379 CLIENT PAUSE 2000 WRITE
       fi
       sleep 1
     done

@@ -30,9 +30,15 @@ it.runIf(process.platform === 'linux').each([
         '-c',
         hook
           .replace('$(hostname).redis', String(port))
+          .replaceAll('-p 6379', `-h ${old.host} -p ${port}`)
           .replaceAll('-p 26379', `-h ${sentinel.host} -p ${sentinel.port}`)
           .replaceAll('mymaster', cluster.name),
       ]);
+
+    const pauses = async (): Promise<number> =>
+      JSON.stringify(await old.command('SLOWLOG', 'GET', 10_000)).split('"PAUSE","2000","WRITE"').length - 1;
+    await old.command('CONFIG', 'SET', 'slowlog-max-len', 10_000);
+    await old.command('CONFIG', 'SET', 'slowlog-log-slower-than', 0);
 
     await runInPodOf(replica.port);
     expect(await reportedPort()).toContain(String(old.port));
@@ -42,6 +48,8 @@ it.runIf(process.platform === 'linux').each([
     expect(JSON.stringify(await leader.command('SENTINEL', 'MASTER', cluster.name))).not.toContain(
       'failover_in_progress',
     );
+    // Only the container whose failover was accepted pauses writes.
+    expect(await pauses()).toBe(1);
     expect(leader.process.logTail(100)).toContain('+promoted-slave');
   },
 );

@@ -5,6 +5,7 @@ import { formatCount } from '../util/numbers.ts';
 import { listOption, parseCommandLine } from '../util/options.ts';
 import type { ClientStats } from './client-host.ts';
 import { ClientProcess } from './client-process.ts';
+import { drainWithAbortedFailover, drainWithHook } from './kubernetes-hook.ts';
 
 interface Scenario {
   readonly run: (set: RedisStatefulSet, network: PodNetwork) => Promise<void>;
@@ -33,6 +34,8 @@ const scenarios: Readonly<Record<string, Scenario>> = {
     },
   },
   drain: { isPlanned: true, run: (set) => set.deletePod(0) },
+  'manifest-hook': { isPlanned: true, run: drainWithHook },
+  'aborted-failover': { isPlanned: true, run: drainWithAbortedFailover },
   'vanishing-node': {
     isPlanned: false,
     run: async (set, network) => {

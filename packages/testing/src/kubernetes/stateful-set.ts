@@ -114,10 +114,16 @@ export class RedisStatefulSet implements AsyncDisposable {
     await Promise.all([...this.#pods.keys()].map((ordinal) => this.losePod(ordinal)));
   }
 
-  /** Removes a pod from the Service. */
-  #takePod(ordinal: number): Pod {
+  /** @internal */
+  pod(ordinal: number): Pod {
     const pod = this.#pods.get(ordinal);
     if (!pod) throw new Error(`Pod ${ordinal} of ${this.#setName} is not running.`);
+    return pod;
+  }
+
+  /** Removes a pod from the Service. */
+  #takePod(ordinal: number): Pod {
+    const pod = this.pod(ordinal);
     this.#pods.delete(ordinal);
     return pod;
   }
