@@ -51,9 +51,11 @@ data:
       state=$(timeout 2 redis-cli ${leader:=$own} --raw SENTINEL MASTER mymaster)
       if ! echo "$state" | grep -q failover_in_progress; then
         echo "$state" | grep -qxF "$me" || exit 0
-        # The pause keeps the other replica from getting ahead of the new master, which would need a full synchronization.
-        timeout 2 redis-cli $leader SENTINEL FAILOVER mymaster | grep -qx OK &&
-          timeout 2 redis-cli -p 6379 CLIENT PAUSE 2000 WRITE
+        # A ping or a write after the promotion would put the other replica ahead of the new master, and cause a full
+        # synchronization. The pipe sends the pause as soon as the failover is accepted.
+        timeout 2 redis-cli -p 6379 CONFIG SET repl-ping-replica-period 86400
+        timeout 2 redis-cli $leader SENTINEL FAILOVER mymaster |
+          { grep -qx OK && echo CLIENT PAUSE 2000 WRITE; } | timeout 3 redis-cli -p 6379
       fi
       sleep 1
     done

@@ -171,3 +171,22 @@ describe('a switchover to a replica that does not catch up', () => {
     expect(await master?.role()).toBe('master');
   });
 });
+
+test("the master's replication pings cause no full synchronization, and are restored", async () => {
+  const setting = 'repl-ping-replica-period';
+  await using cluster = await startCluster({ downAfterMs: 4000, nodeConfig: { [setting]: '1' } });
+  await pollOften(cluster);
+  const old = await cluster.settled();
+  let duringPause: Promise<unknown> | undefined;
+  const { exitCode } = await cli(['switchover', '--yes', ...flagsOf(cluster)], {
+    onOutput: (text) => {
+      if (text.includes('✓ pause writes')) duringPause ??= old.command('CONFIG', 'GET', setting);
+    },
+  });
+  expect(exitCode).toBe(0);
+  expect(await duringPause).toEqual([setting, '1000001']);
+  const master = await cluster.master();
+  expect(await master.command('INFO', 'stats')).toContain('sync_full:0');
+  await cluster.restart(old);
+  expect(await old.command('CONFIG', 'GET', setting)).toEqual([setting, '1']);
+});

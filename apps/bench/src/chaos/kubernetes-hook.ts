@@ -40,6 +40,8 @@ export async function drainWithAbortedFailover(set: RedisStatefulSet): Promise<v
 
 async function applySettings(pod: Pod): Promise<void> {
   await command(pod, 'node', 'CONFIG', 'SET', 'repl-diskless-sync', 'yes');
+  // A ping then falls into every failover, instead of one in ten.
+  await command(pod, 'node', 'CONFIG', 'SET', 'repl-ping-replica-period', '1');
   for (const [, name = '', value = ''] of manifest.matchAll(/--((?:repl|min-replicas)-\S+) (\w+)/g))
     await command(pod, 'node', 'CONFIG', 'SET', name, value);
 }

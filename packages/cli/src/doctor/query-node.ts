@@ -21,6 +21,7 @@ const parameters = [
   'protected-mode',
   'repl-diskless-sync',
   'repl-diskless-sync-delay',
+  'repl-ping-replica-period',
   'replica-priority',
   'replica-read-only',
   'save',

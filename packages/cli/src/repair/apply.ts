@@ -4,7 +4,7 @@ import { setDownAfter } from '../pause/down-after.ts';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { demoteAndKillClients, rewriteConfig } from '../switchover/demotion.ts';
 import { temporaryDownAfterMs } from '../switchover/temporary-settings.ts';
-import type { Fix } from './fixes.ts';
+import { type Fix, settingNames } from './fixes.ts';
 
 /** Describes a fix in the imperative, for the plan. */
 export function describeFix(fix: Fix): string {
@@ -13,7 +13,8 @@ export function describeFix(fix: Fix): string {
     case 'demote':
       return `make the second master ${at} a replica of ${formatAddress(fix.master)}, and disconnect its clients`;
     case 'priority':
-      return `set replica-priority of ${at} from ${fix.current} to ${fix.original}`;
+    case 'ping-period':
+      return `set ${settingNames[fix.kind]} of ${at} from ${fix.current} to ${fix.original}`;
     case 'down-after':
       return fix.original === undefined
         ? `restore down-after-milliseconds of sentinel ${at}, which is currently ${fix.current}`
@@ -32,7 +33,8 @@ export async function applyFix(servers: Servers, name: string, fix: Fix): Promis
     case 'demote':
       return await demoteAndKillClients(connection, fix.master);
     case 'priority':
-      await connection.request('CONFIG', 'SET', 'replica-priority', fix.original);
+    case 'ping-period':
+      await connection.request('CONFIG', 'SET', settingNames[fix.kind], fix.original);
       return await rewriteConfig(connection);
     case 'down-after': {
       if (fix.original === undefined)

@@ -28,6 +28,11 @@ describe('repair', () => {
       [{ kind: 'priority', at: replica, current: 1_000_007, original: 7 }],
     ],
     [
+      'restores the ping period',
+      nodes({ '10.0.0.1': { config: config({ 'repl-ping-replica-period': 1_000_010 }) } }),
+      [{ kind: 'ping-period', at: master, current: 1_000_010, original: 10 }],
+    ],
+    [
       'keeps a priority that the user set',
       nodes({ '10.0.0.2': { config: config({ 'replica-priority': 1 }) } }),
       [],

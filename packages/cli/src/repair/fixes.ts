@@ -12,7 +12,12 @@ import {
 import { configuredDownAfter, currentDownAfter, savedSettings } from '../pause/down-after.ts';
 import { hasSwitchoverSetting } from '../pause/state.ts';
 import { toNumber } from '../replies.ts';
-import { originalPriority, temporaryDownAfterMs } from '../switchover/temporary-settings.ts';
+import {
+  originalPingPeriod,
+  originalPriority,
+  pingPeriodSetting,
+  temporaryDownAfterMs,
+} from '../switchover/temporary-settings.ts';
 
 /** A change that undoes what an interrupted command left behind. `at` is the server to change. */
 export type Fix =
@@ -21,7 +26,7 @@ export type Fix =
 
 type SettingFix =
   | {
-      readonly kind: 'priority';
+      readonly kind: 'priority' | 'ping-period';
       readonly at: NodeAddress;
       readonly current: number;
       readonly original: number;
@@ -33,6 +38,12 @@ type SettingFix =
       /** `undefined` if the original value is unknown. */
       readonly original: number | undefined;
     };
+
+export const settingNames: Readonly<Record<SettingFix['kind'], string>> = {
+  priority: 'replica-priority',
+  'ping-period': pingPeriodSetting,
+  'down-after': 'down-after-milliseconds',
+};
 
 /** All fixes, including the end of `switchmaster pause`. `CLIENT PAUSE` is not listed, because it is always ended. */
 export function planFixes(snapshot: Snapshot): Fix[] {
@@ -51,6 +62,7 @@ export function planFixes(snapshot: Snapshot): Fix[] {
 export function leftoverSettings(snapshot: Snapshot): SettingFix[] {
   return [
     ...snapshot.nodes.flatMap(priorityFix),
+    ...snapshot.nodes.flatMap(pingPeriodFix),
     ...monitoringSentinels(snapshot).flatMap((one) => temporaryDownAfterFix(one, snapshot)),
   ];
 }
@@ -73,6 +85,12 @@ function priorityFix({ address, config, info }: NodeSnapshot): SettingFix[] {
   const current = toNumber(config.get('replica-priority') ?? info.get('slave_priority')) ?? 0;
   const original = originalPriority(current);
   return original === current ? [] : [{ kind: 'priority', at: address, current, original }];
+}
+
+function pingPeriodFix({ address, config }: NodeSnapshot): SettingFix[] {
+  const current = toNumber(config.get(pingPeriodSetting)) ?? 0;
+  const original = originalPingPeriod(current);
+  return original === current ? [] : [{ kind: 'ping-period', at: address, current, original }];
 }
 
 /** Earlier versions did not save the original value. It is then copied from another sentinel. */

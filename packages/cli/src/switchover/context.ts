@@ -38,6 +38,8 @@ export interface Progress {
    * made.
    */
   replacedDownAfterMs?: number;
+  /** The master's `repl-ping-replica-period`, once it has been raised. */
+  replacedPingPeriod?: number;
 }
 
 interface Connected {

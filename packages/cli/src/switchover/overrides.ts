@@ -6,7 +6,9 @@ import { toRows } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
 import { rewriteConfig } from './demotion.ts';
 import type { PriorityOverride } from './plan.ts';
+import { restorePings } from './pings.ts';
 import { pollUntil } from './poll.ts';
+import { pingPeriodSetting } from './temporary-settings.ts';
 
 /** Applies the temporary settings, and waits until every sentinel has seen the new priorities. */
 export async function applyOverrides(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
@@ -61,9 +63,12 @@ export async function restoreSettings(context: SwitchoverContext): Promise<strin
         await setDownAfter(connection, plan.name, before);
     });
   }
+  await attempt(`${pingPeriodSetting} on ${context.master.label}`, () => restorePings(context));
   if (failures.length > 0)
     throw new Error(`could not restore ${failures.join('; ')}. Run "switchmaster repair" to try again`);
-  return priorityOverrides.length === 0 && !downAfterOverride ? 'nothing to restore' : 'settings restored';
+  const isUnchanged =
+    priorityOverrides.length === 0 && !downAfterOverride && progress.replacedPingPeriod === undefined;
+  return isUnchanged ? 'nothing to restore' : 'settings restored';
 }
 
 async function setPriority(node: ReconnectingConnection, priority: number): Promise<void> {

@@ -1,5 +1,6 @@
 import { sameAddress } from '@switchmaster/core';
 import { acquireLock } from './lock.ts';
+import { suspendPings } from './pings.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
@@ -39,6 +40,7 @@ function leaseMs({ plan }: SwitchoverContext): number {
 export async function pause(context: SwitchoverContext): Promise<string> {
   // The lock is lost if the connection was reopened in the meantime.
   await acquireLock(context.master);
+  await suspendPings(context);
   // Recorded first, because the pause may take effect even if the reply never arrives.
   context.progress.pausedAt = performance.now();
   await renew(context);

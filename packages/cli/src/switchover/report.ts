@@ -68,6 +68,7 @@ export function planLines(
     ...bulletList(
       [
         ...overrides,
+        `temporarily raises repl-ping-replica-period of ${from}, which avoids a full synchronization`,
         'waits up to 12 s for the next Sentinel poll, which keeps the write pause short',
         `pauses writes on ${from}, typically for ${coordinated ? '1' : '0.5'} s, and rolls back if there is no promotion within ${maxPauseMs} ms`,
         coordinated

@@ -20,6 +20,16 @@ export function originalPriority(priority: number): number {
   return priority % priorityOffset;
 }
 
+export const pingPeriodSetting = 'repl-ping-replica-period';
+
+/** Added to the master's `repl-ping-replica-period`, in seconds. */
+export const pingPeriodOffset = 1_000_000;
+
+/** Removes `pingPeriodOffset`. A period that was never raised is returned unchanged. */
+export function originalPingPeriod(seconds: number): number {
+  return seconds > pingPeriodOffset && seconds < 2 * pingPeriodOffset ? seconds - pingPeriodOffset : seconds;
+}
+
 /**
  * The `down-after-milliseconds` that one sentinel gets during a switchover. The unusual value lets `repair` recognize
  * it as temporary.

@@ -3,6 +3,7 @@ import {
   type HoldReason,
   type LossEvent,
   type ReleaseReason,
+  sameAddress,
   type SwitchEvent,
 } from '@switchmaster/core';
 import { type Failover, phases } from './failover.ts';
@@ -21,7 +22,7 @@ const holdReasons: Readonly<Record<HoldReason, string>> = {
   announced: 'the sentinels report a new master that has not confirmed its role yet',
   'leader-lost': 'the leading sentinel disconnected after the promotion',
   demoted: 'the master has become a replica',
-  'few-replicas': 'the new master has fewer replicas than min-replicas-to-write',
+  'few-replicas': 'the master has fewer replicas than min-replicas-to-write',
   minority: 'a majority of the sentinels is unreachable',
 };
 
@@ -82,8 +83,9 @@ export function formatEvent(event: WatchEvent): { readonly source: string; reado
 }
 
 /** Describes the writes that only the old master has. */
-export function formatLoss({ from, bytes, final }: LossEvent): string {
+export function formatLoss({ from, to, bytes, final }: LossEvent): string {
   const old = formatAddress(from);
+  if (sameAddress(from, to)) return `the master ${old} restarted, and may have lost writes`;
   const soFar = final ? '' : ' so far';
   if (bytes === undefined) return `unknown${soFar} whether writes were lost with the old master ${old}`;
   return bytes === 0

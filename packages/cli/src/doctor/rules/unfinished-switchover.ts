@@ -1,5 +1,5 @@
 import { formatAddress } from '@switchmaster/core';
-import { leftoverSettings } from '../../repair/fixes.ts';
+import { leftoverSettings, settingNames } from '../../repair/fixes.ts';
 import type { Rule } from '../rule.ts';
 import { list } from '../format.ts';
 
@@ -10,13 +10,13 @@ export const unfinishedSwitchover: Rule = {
     const left = leftoverSettings(snapshot);
     if (left.length === 0) return [];
     const settings = left.map(({ at, kind, current }) => {
-      return `${kind === 'priority' ? 'replica-priority' : 'down-after-milliseconds'} ${current} at ${formatAddress(at)}`;
+      return `${settingNames[kind]} ${current} at ${formatAddress(at)}`;
     });
     return [
       {
         severity: 'warning',
         what: `A switchover is running, or one that was killed left ${list(settings)}.`,
-        why: 'These temporary values change which replica is promoted, or delay the detection of a crash.',
+        why: 'These temporary values change which replica is promoted, suspend the pings to replicas, or delay the detection of a crash.',
         todo: 'If no switchover is running, run "switchmaster repair".',
         about: left.map(({ at }) => formatAddress(at)),
       },
