@@ -46,12 +46,8 @@ function disabled(nodes: readonly NodeSnapshot[]): Finding {
   return {
     severity: 'warning',
     what: `min-replicas-to-write is 0 at ${list(addressesOf(nodes))}.`,
-    why: whyDisabled,
-    todo: setMinimum(
-      'To limit that loss, make the master reject writes while no replica is connected. This is a trade-off: after each failover, writes then wait until a replica has synchronized, which can include repl-diskless-sync-delay and a copy of all data.',
-      nodes,
-      1,
-    ),
+    why: `${whyDisabled} Limiting that loss is a trade-off: after each failover, writes then wait until a replica has synchronized, which can include repl-diskless-sync-delay and a copy of all data.`,
+    todo: setMinimum('If that loss matters more, reject writes while no replica is connected.', nodes, 1),
     about: addressesOf(nodes),
   };
 }
