@@ -6,7 +6,6 @@ import { toRows } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
 import { rewriteConfig } from './demotion.ts';
 import type { PriorityOverride } from './plan.ts';
-import { restorePings } from './pings.ts';
 import { pollUntil } from './poll.ts';
 import { pingPeriodSetting } from './temporary-settings.ts';
 
@@ -69,6 +68,13 @@ export async function restoreSettings(context: SwitchoverContext): Promise<strin
   const isUnchanged =
     priorityOverrides.length === 0 && !downAfterOverride && progress.replacedPingPeriod === undefined;
   return isUnchanged ? 'nothing to restore' : 'settings restored';
+}
+
+/** The demotion saves the temporary period in the config file, so the file is rewritten too. */
+async function restorePings({ master, progress }: SwitchoverContext): Promise<void> {
+  if (progress.replacedPingPeriod === undefined) return;
+  await master.request('CONFIG', 'SET', pingPeriodSetting, progress.replacedPingPeriod);
+  if (progress.promotedAt !== undefined) await rewriteConfig(master);
 }
 
 async function setPriority(node: ReconnectingConnection, priority: number): Promise<void> {

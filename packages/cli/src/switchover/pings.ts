@@ -1,7 +1,6 @@
 import { ReplyError } from '@switchmaster/core';
 import { toNumber, toRow } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
-import { rewriteConfig } from './demotion.ts';
 import { pingPeriodOffset, pingPeriodSetting } from './temporary-settings.ts';
 
 /**
@@ -22,11 +21,4 @@ export async function suspendPings({ master, progress }: SwitchoverContext): Pro
     if (!(error instanceof ReplyError)) throw error;
     delete progress.replacedPingPeriod;
   }
-}
-
-/** The demotion saves the temporary period in the config file, so the file is rewritten too. */
-export async function restorePings({ master, progress }: SwitchoverContext): Promise<void> {
-  if (progress.replacedPingPeriod === undefined) return;
-  await master.request('CONFIG', 'SET', pingPeriodSetting, progress.replacedPingPeriod);
-  if (progress.promotedAt !== undefined) await rewriteConfig(master);
 }
