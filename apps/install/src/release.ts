@@ -67,6 +67,7 @@ async function publish(): Promise<void> {
       );
   }
   await inClone('pnpm run release', registry.environment);
+  equal(await inClone("git status --porcelain -- '*.md'"), '');
   const view = await inClone('npm view @switchmaster/proxy --json 2>/dev/null', registry.environment);
   const published = JSON.parse(view) as Record<string, unknown>;
   deepEqual(published['peerDependencies'], { '@switchmaster/core': `^${version}` });
@@ -88,5 +89,7 @@ async function expectCli(): Promise<void> {
   await using project = await TempProject.create();
   await project.shell('npm install switchmaster', registry.environment);
   expectLine(await project.shell('node_modules/.bin/switchmaster --version'), version);
+  const readme = await readFile(join(project.path, 'node_modules/switchmaster/README.md'), 'utf8');
+  match(readme, /\]\(https:\/\/example\.invalid\/switchmaster\/blob\/HEAD\/docs\//);
   console.log('ok: the CLI');
 }
