@@ -17,12 +17,13 @@ function beforePacking(manifest, folder) {
 }
 
 /**
- * Our packages must have matching versions. In the repository the range is open, because Changesets makes a major
+ * Our packages require exactly their own version of each other, because `core/internal` may change in any release.
+ * In the repository the range is open, because Changesets makes a major
  * release whenever a peer leaves its range, which before 1.0 would be every minor release.
  */
 function peersOf({ peerDependencies, version }) {
   if (!peerDependencies) return {};
-  const rangeOf = ([name, range]) => [name, name.startsWith('@switchmaster/') ? `^${version}` : range];
+  const rangeOf = ([name, range]) => [name, name.startsWith('@switchmaster/') ? version : range];
   return { peerDependencies: Object.fromEntries(Object.entries(peerDependencies).map(rangeOf)) };
 }
 

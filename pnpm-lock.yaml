@@ -44,7 +44,7 @@ overrides:
 
 packageExtensionsChecksum: sha256-EjNMO4DfekU3M8hK8gWEGmz/Rpthv2bYAq93hzGxCeM=
 
-pnpmfileChecksum: sha256-4Uoabc7Ol1iDTvytYV5PL2FY7i45T+WIawbxNjCmt5g=
+pnpmfileChecksum: sha256-StyTlCAG9yGYMEmRMCmVTlvoeKM6a8ZEBl/P5hMz/lw=
 
 importers:
 

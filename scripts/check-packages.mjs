@@ -49,6 +49,9 @@ for (const { name } of packages) {
     failures.push(`${name}: unresolved range in package.json`);
   if (JSON.stringify(installed.exports).includes('@switchmaster/source'))
     failures.push(`${name}: the source condition was published`);
+  for (const [other, range] of Object.entries({ ...installed.dependencies, ...installed.peerDependencies })) {
+    if (tarballs.has(other) && range !== installed.version) failures.push(`${name}: ${other} is not pinned`);
+  }
   if (!existsSync(join(MODULES, name, 'LICENSE'))) failures.push(`${name}: no LICENSE in the tarball`);
 
   for (const entry of Object.keys(installed.exports).filter((key) => key !== './package.json')) {

@@ -70,7 +70,7 @@ async function publish(): Promise<void> {
   equal(await inClone("git status --porcelain -- '*.md'"), '');
   const view = await inClone('npm view @switchmaster/proxy --json 2>/dev/null', registry.environment);
   const published = JSON.parse(view) as Record<string, unknown>;
-  deepEqual(published['peerDependencies'], { '@switchmaster/core': `^${version}` });
+  deepEqual(published['peerDependencies'], { '@switchmaster/core': version });
   deepEqual(published['repository'], { ...repository, directory: 'packages/proxy' });
 }
 

@@ -41,6 +41,7 @@ type Listener<Name extends keyof ResolverEvents> = (event: ResolverEvents[Name])
 /** Every copy of core recognizes resolvers and their sockets by these symbols. */
 const resolverBrand = Symbol.for('switchmaster.resolver');
 const safeUntilMethod = Symbol.for('switchmaster.safe-until');
+const confirmUntilMethod = Symbol.for('switchmaster.confirm-until');
 const addressMark = Symbol.for('switchmaster.address');
 
 /**
@@ -72,8 +73,9 @@ export class FakeResolver implements Resolver {
     this.#placeholders = [...(isMasterReal ? [] : [first]), ...(replicas ? [] : others)];
     this.name = name;
     Object.defineProperty(this, resolverBrand, { value: true });
-    // It predicts no promotion. Without this method, core would warn about an older copy.
+    // It predicts no promotion. Without these methods, core would warn about an older copy.
     Object.defineProperty(this, safeUntilMethod, { value: () => Infinity });
+    Object.defineProperty(this, confirmUntilMethod, { value: () => -Infinity });
     this.#topology = Object.freeze({
       name,
       phase: 'following',
