@@ -61,8 +61,10 @@ export class RawClient implements Client {
     if (kind === 'message' || kind === 'pmessage')
       return this.#transcript.message(kind, list.at(-2) ?? '', list.at(-1) ?? '');
     const call = this.#transcript.calls[this.#answered];
-    if (!call)
-      return void this.#transcript.complaints.push(`a reply without a command: ${JSON.stringify(value)}`);
+    if (!call) {
+      this.#transcript.complaints.push(`a reply without a command: ${JSON.stringify(value)}`);
+      return;
+    }
     if (value === 'RESET') this.#channels.clear();
     const reply =
       kind === call.command.name.toLowerCase() && kind.endsWith('subscribe')

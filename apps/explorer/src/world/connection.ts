@@ -98,7 +98,8 @@ export class Connection extends Duplex implements Relay {
       this.#world.lose();
       this.#world.facts.closedByCommand();
       this.interrupt('lost');
-      return void this.#close();
+      void this.#close();
+      return;
     }
     if (running) this.#record(running.attempt, text);
     const cut = cutOf(text, this.#world.options.split);

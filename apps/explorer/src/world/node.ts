@@ -115,7 +115,10 @@ export class Node {
   apply(operation: Operation): Promise<void> | void {
     const commands = this.#takeReplicated();
     if (commands.length > 0) this.#history = this.#history.defer({ kind: 'replicate', commands });
-    if (operation.kind === 'close') return void (this.#history = this.#history.defer(operation));
+    if (operation.kind === 'close') {
+      this.#history = this.#history.defer(operation);
+      return;
+    }
     const known = this.#history.transitions.get(keyOf(operation));
     if (known) return this.#advance(known);
     return this.#options.recorder

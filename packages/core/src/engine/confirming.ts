@@ -18,17 +18,17 @@ import { servingConnection, type Engine } from './state.ts';
 const waitTimeoutMs = 250;
 
 /** Without the offsets, each write that is unconfirmed at the move would be in doubt. */
-export function wantsConfirmation(e: Engine, { dial, status, denied }: Connection): boolean {
-  const isExpected = e.now < e.facts.confirmUntil() && dial.role === 'master' && status === 'open';
+export function wantsConfirmation(engine: Engine, { dial, status, denied }: Connection): boolean {
+  const isExpected = engine.now < engine.facts.confirmUntil() && dial.role === 'master' && status === 'open';
   return isExpected && !denied.has('wait') && !denied.has('info');
 }
 
 /** The reply check alone decides while `WAIT` cannot follow what was sent before the first event, such as `BLPOP`. */
-export function updateConfirming(e: Engine): void {
-  const connection = servingConnection(e);
+export function updateConfirming(engine: Engine): void {
+  const connection = servingConnection(engine);
   if (!connection || hasEnded(connection)) return;
   const { confirming, reader } = connection;
-  const isWanted = wantsConfirmation(e, connection);
+  const isWanted = wantsConfirmation(engine, connection);
   if (!isWanted && confirming.wait === 'failed') confirming.wait = 'none';
   confirming.isActive =
     isWanted && reader.blockingInFlight === 0 && acceptsInternal({ session: reader.predict() });
@@ -45,15 +45,15 @@ export function isOnAllReplicas({ confirming }: Connection, { sequence, offsets 
 }
 
 /** Sends `WAIT` for all commands so far, unless one is pending. */
-export function requestConfirmation(e: Engine, connection: Connection): void {
+export function requestConfirmation(engine: Engine, connection: Connection): void {
   const { confirming, denied } = connection;
-  if (connection !== servingConnection(e) || hasEnded(connection)) return;
-  waitUntil(e, e.facts.confirmUntil());
+  if (connection !== servingConnection(engine) || hasEnded(connection)) return;
+  waitUntil(engine, engine.facts.confirmUntil());
   if (confirming.wait !== 'none') return;
   confirming.wait = 'pending';
-  const through = e.sent;
-  const replicas = Math.max(1, e.facts.topology().promotableReplicas ?? 1);
-  const draft = beginBatch(e, connection);
+  const through = engine.sent;
+  const replicas = Math.max(1, engine.facts.topology().promotableReplicas ?? 1);
+  const draft = beginBatch(engine, connection);
   addLateOffsetQuery(draft);
   let coversAll = true;
   if (hasUnblockedWrite(connection))

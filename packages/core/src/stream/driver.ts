@@ -147,12 +147,15 @@ export class Driver implements SocketOwner {
         this.#sockets.get(effect.connection)?.write(effect.chunks, effect.batch);
         return effect.commands > 0 ? this.options.onSent?.(effect.commands) : undefined;
       case 'dial':
-        return void this.#sockets.set(effect.connection, new ServerSocket(effect.connection, this));
+        this.#sockets.set(effect.connection, new ServerSocket(effect.connection, this));
+        return;
       case 'half-close':
-        return void this.socketOf(effect.connection)?.end();
+        this.socketOf(effect.connection)?.end();
+        return;
       case 'close-connection':
         this.#sockets.get(effect.connection)?.close();
-        return void this.#sockets.delete(effect.connection);
+        this.#sockets.delete(effect.connection);
+        return;
       case 'suspect':
         this.#sockets.get(effect.connection)?.suspect(effect.error);
         return this.#handle(wake);

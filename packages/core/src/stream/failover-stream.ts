@@ -233,7 +233,8 @@ class EngineStream extends SocketLike implements FailoverStream {
       case 'ready':
         return this.#connected(this.#driver.socketOf(effect.connection), effect.address, effect.hasMoved);
       case 'disconnect':
-        return void this.emit('disconnect', effect.error);
+        this.emit('disconnect', effect.error);
+        return;
       case 'close':
         return this.#closed(effect.error, effect.isLoss);
     }
@@ -294,7 +295,10 @@ class EngineStream extends SocketLike implements FailoverStream {
   #end(reported: Error | undefined): void {
     if (this.destroyed) return;
     const isUnread = this.readableLength > 0;
-    if (reported && !isUnread) return void this.destroy(reported);
+    if (reported && !isUnread) {
+      this.destroy(reported);
+      return;
+    }
     this.once('end', () => this.destroy(reported)).push(null);
     if (!isUnread) this.resume();
   }

@@ -128,7 +128,10 @@ export class ServerSocket implements ConnectionOwner {
       this,
     );
     const socket = await this.#following.open();
-    if (this.#phase !== 'dialing') return void socket.destroy();
+    if (this.#phase !== 'dialing') {
+      socket.destroy();
+      return;
+    }
     this.socket = socket;
     this.#phase = 'preparing';
   }

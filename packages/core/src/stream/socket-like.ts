@@ -132,7 +132,10 @@ export abstract class SocketLike extends Duplex {
     this.#cancelTimer = remainingMs > 0 ? after(remainingMs, () => this.#checkIdle()) : undefined;
     if (remainingMs > 0) return;
     const writing = this.sockets.find(({ writableLength }) => writableLength > 0);
-    if (!writing) return void this.emit('timeout');
+    if (!writing) {
+      this.emit('timeout');
+      return;
+    }
     // Only the socket can tell whether a large write is making progress.
     writing.removeAllListeners('timeout');
     writing.setTimeout(timeout, () => this.timeout && this.#activeAt === activeAt && this.emit('timeout'));

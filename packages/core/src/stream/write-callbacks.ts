@@ -46,7 +46,10 @@ export class WriteCallbacks {
 
   #settle(): void {
     const progress = this.#progress();
-    if (!progress) return void (this.#isChecking = false);
+    if (!progress) {
+      this.#isChecking = false;
+      return;
+    }
     const { dequeued, sockets, isClosed } = progress;
     const sent: Callback[] = [];
     for (let next = this.#queued.peek(); next && next.end <= dequeued; next = this.#queued.peek()) {

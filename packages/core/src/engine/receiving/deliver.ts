@@ -23,42 +23,43 @@ const maxBufferedBytes = { strict: 256 * 1024, usual: 32 * 1024 * 1024 } as cons
 const maxBufferedMs = 25;
 
 /** Moves messages to the output in order, up to the first one that must be held back. */
-export function deliverReplies(e: Engine): void {
-  for (let connection = nextSource(e); connection; connection = nextSource(e)) {
+export function deliverReplies(engine: Engine): void {
+  for (let connection = nextSource(engine); connection; connection = nextSource(engine)) {
     const { messages } = connection.reader;
     const reply = messages.peek();
     if (!reply) return;
     const { exchange, header } = reply;
-    if (exchange && header.type === 'error' && handleRefusal(e, connection, exchange, header.text)) return;
-    if (!checkWrite(e, connection, reply)) return;
-    if (!reply.isComplete) return forwardPartial(e, reply);
+    if (exchange && header.type === 'error' && handleRefusal(engine, connection, exchange, header.text))
+      return;
+    if (!checkWrite(engine, connection, reply)) return;
+    if (!reply.isComplete) return forwardPartial(engine, reply);
     messages.shift();
-    deliver(e, reply);
-    if (exchange) e.answered++;
-    if (exchange && isOnAllReplicas(connection, exchange)) e.unconfirmedWrites.replicated();
+    deliver(engine, reply);
+    if (exchange) engine.answered++;
+    if (exchange && isOnAllReplicas(connection, exchange)) engine.unconfirmedWrites.replicated();
   }
 }
 
 /** Moves a complete message to the output unconditionally. */
-export function deliver(e: Engine, reply: Reply): void {
+export function deliver(engine: Engine, reply: Reply): void {
   const { exchange } = reply;
-  const changed = exchange && changedReply(e, exchange, reply);
-  if (changed) e.output.add(changed);
-  else copy(e, reply);
-  if (exchange) updateSession(e, exchange, changed ?? reply);
+  const changed = exchange && changedReply(engine, exchange, reply);
+  if (changed) engine.output.add(changed);
+  else copy(engine, reply);
+  if (exchange) updateSession(engine, exchange, changed ?? reply);
 }
 
 /** Outputs a reply of the engine. Call it only when all earlier requests have been answered. */
-export function rejectRequest(e: Engine, request: Request, reply: Buffer): void {
-  e.output.add(reply);
-  e.session = nextSession(e.session, request, 'rejected');
-  if (isAnsweredWrite(request)) e.unconfirmedWrites.acknowledged(e.now);
-  if (request.command.kind === 'script') noteScript(e, request, undefined);
+export function rejectRequest(engine: Engine, request: Request, reply: Buffer): void {
+  engine.output.add(reply);
+  engine.session = nextSession(engine.session, request, 'rejected');
+  if (isAnsweredWrite(request)) engine.unconfirmedWrites.acknowledged(engine.now);
+  if (request.command.kind === 'script') noteScript(engine, request, undefined);
 }
 
 /** What the client receives, if that is not what the server has sent. */
-export function changedReply(e: Engine, exchange: Exchange, reply: Reply): Buffer | undefined {
-  const failure = e.options.durable && durabilityFailure(exchange);
+export function changedReply(engine: Engine, exchange: Exchange, reply: Reply): Buffer | undefined {
+  const failure = engine.options.durable && durabilityFailure(exchange);
   const inPlaceOfError = reply.header.type === 'error' ? exchange.request.retry?.replacesError : undefined;
   if (!failure)
     return exchange.localReply ?? inPlaceOfError ?? exchange.rewriteReply?.(reply.toBuffer(), exchange);
@@ -67,44 +68,45 @@ export function changedReply(e: Engine, exchange: Exchange, reply: Reply): Buffe
 }
 
 /** The connection whose first message is the next one for the client. */
-function nextSource(e: Engine): Connection | undefined {
-  const main = mainConnection(e);
-  const replica = replicaConnection(e);
+function nextSource(engine: Engine): Connection | undefined {
+  const main = mainConnection(engine);
+  const replica = replicaConnection(engine);
   if (!replica) return main;
   const { messages } = replica.reader;
   while (messages.peek()?.isComplete && !messages.peek()?.exchange) messages.shift();
   const fromMain = main?.reader.messages.peek();
   const fromReplica = messages.peek();
-  const isMainNext = fromMain && (!fromMain.exchange || fromMain.exchange.sequence === e.answered);
+  const isMainNext = fromMain && (!fromMain.exchange || fromMain.exchange.sequence === engine.answered);
   if (isMainNext && !fromReplica?.isStreaming) return main;
-  return fromReplica?.exchange?.sequence === e.answered ? replica : undefined;
+  return fromReplica?.exchange?.sequence === engine.answered ? replica : undefined;
 }
 
 /** Returns `false` if the reply must be held back, because a failover could lose its write. */
-function checkWrite(e: Engine, connection: Connection, { exchange, readAt }: Reply): boolean {
+function checkWrite(engine: Engine, connection: Connection, { exchange, readAt }: Reply): boolean {
   // Any message in passthrough mode may be the acknowledgement of a write.
   if (!exchange)
-    return connection.reader.confirmed.mode !== 'passthrough' || checkReply(e, connection, readAt);
+    return connection.reader.confirmed.mode !== 'passthrough' || checkReply(engine, connection, readAt);
   if (!mayHaveWritten(exchange) && !repeatsLateWrite(exchange)) return true;
-  if (!checkReply(e, connection, readAt) || exchange.durable?.confirmation.status === 'pending') return false;
+  if (!checkReply(engine, connection, readAt) || exchange.durable?.confirmation.status === 'pending')
+    return false;
   if (!isUnconfirmed(connection, exchange)) return true;
-  requestConfirmation(e, connection);
+  requestConfirmation(engine, connection);
   return false;
 }
 
-function forwardPartial(e: Engine, reply: Reply): void {
+function forwardPartial(engine: Engine, reply: Reply): void {
   const { exchange } = reply;
   const needsAll =
     exchange?.localReply ?? exchange?.rewriteReply ?? exchange?.session.transaction?.hasSettings;
   if (
     needsAll ||
-    (e.options.durable && exchange?.sent.command.effect === 'write' && durabilityFailure(exchange))
+    (engine.options.durable && exchange?.sent.command.effect === 'write' && durabilityFailure(exchange))
   )
     return;
-  const maxBytes = maxBufferedBytes[e.session.isStrict ? 'strict' : 'usual'];
+  const maxBytes = maxBufferedBytes[engine.session.isStrict ? 'strict' : 'usual'];
   if (!reply.isStreaming && reply.length < maxBytes && reply.lastReadAt - reply.readAt < maxBufferedMs)
     return;
-  copy(e, reply);
+  copy(engine, reply);
   reply.markStreamed();
 }
 
@@ -122,36 +124,42 @@ function durabilityFailure(exchange: Exchange): string | undefined {
   return confirmation.status === 'pending' ? 'the connection ended before replicas confirmed it' : undefined;
 }
 
-function updateSession(e: Engine, exchange: Exchange, reply: Reply | Buffer): void {
+function updateSession(engine: Engine, exchange: Exchange, reply: Reply | Buffer): void {
   const { request, result = 'succeeded', session } = exchange;
   const { kind, effect, isBlocking } = request.command;
-  if (isBlocking) e.unblockedAt = e.now;
-  e.session = nextSession(e.session, appliedRequest(exchange), result);
+  if (isBlocking) engine.unblockedAt = engine.now;
+  engine.session = nextSession(engine.session, appliedRequest(exchange), result);
   if (effect === 'write' && (result !== 'failed' || request.retry?.reply))
-    e.unconfirmedWrites.acknowledged(e.now);
+    engine.unconfirmedWrites.acknowledged(engine.now);
   if (kind === 'wait' && !session.transaction)
-    e.unconfirmedWrites.waited(request, Buffer.isBuffer(reply) ? reply : reply.toBuffer());
-  if (kind === 'script' || kind === 'exec') updateScripts(e, exchange);
+    engine.unconfirmedWrites.waited(request, Buffer.isBuffer(reply) ? reply : reply.toBuffer());
+  if (kind === 'script' || kind === 'exec') updateScripts(engine, exchange);
 }
 
-function updateScripts(e: Engine, exchange: Exchange): void {
+function updateScripts(engine: Engine, exchange: Exchange): void {
   const { request, sent, session, batch, result, localReply } = exchange;
   const error = errorOf(exchange) ?? '';
   const ranOn = result === 'failed' || localReply ? undefined : batch.server;
   if (request.command.kind === 'exec') {
     const queued =
       ranOn === undefined || !session.transaction?.hasScripts ? [] : queuedCommands(session.transaction);
-    return queued.forEach((one) => one.command.kind === 'script' && noteScript(e, one, ranOn));
+    return queued.forEach((one) => one.command.kind === 'script' && noteScript(engine, one, ranOn));
   }
   // The script was flushed or evicted, or this user may not restore it. The client can load it again.
   const isGone = error.startsWith('NOSCRIPT') || (error.startsWith('NOPERM') && sent !== request);
-  const script = isGone && calledScript(e.scripts, request);
-  if (script) e.scripts.delete(script);
+  const script = isGone && calledScript(engine.scripts, request);
+  if (script) engine.scripts.delete(script);
   // A client without permissions must not fill the process's script cache.
-  else if (!/^NO(?:AUTH|PERM)/.test(error)) noteScript(e, request, session.transaction ? undefined : ranOn);
+  else if (!/^NO(?:AUTH|PERM)/.test(error))
+    noteScript(engine, request, session.transaction ? undefined : ranOn);
 }
 
-function noteScript(e: Engine, request: Request, ranOn: string | undefined): void {
-  const isKnown = recordScript(e.scripts, { request, ranOn, user: userOf(e.session.settings.auth) });
-  if (!isKnown && e.session.tiedTo !== 'server') e.session = { ...e.session, tiedTo: 'server' };
+function noteScript(engine: Engine, request: Request, ranOn: string | undefined): void {
+  const isKnown = recordScript(engine.scripts, {
+    request,
+    ranOn,
+    user: userOf(engine.session.settings.auth),
+  });
+  if (!isKnown && engine.session.tiedTo !== 'server')
+    engine.session = { ...engine.session, tiedTo: 'server' };
 }

@@ -9,33 +9,38 @@ import { replicaConnection, type Engine } from '../state.ts';
 const maxRefusals = 3;
 
 /** Reports a suspicious error to the resolver, and abandons the connection for a resend. Returns whether to hold the error back. */
-export function handleRefusal(e: Engine, connection: Connection, exchange: Exchange, error: string): boolean {
+export function handleRefusal(
+  engine: Engine,
+  connection: Connection,
+  exchange: Exchange,
+  error: string,
+): boolean {
   const lacksReplicas = classifyServerError(error) === 'no-replicas';
   const isNew = !connection.isAbandoned && connection.lastSuspicion !== exchange;
   if (isNew && isSuspicious(connection, error)) {
     connection.lastSuspicion = exchange;
-    e.effects.push({ type: 'suspect', connection, error: new Error(error) });
+    engine.effects.push({ type: 'suspect', connection, error: new Error(error) });
     // The resolver may learn only from this error that the master lacks replicas.
     if (lacksReplicas) return true;
   }
-  if (!willResend(e, connection, exchange)) return false;
+  if (!willResend(engine, connection, exchange)) return false;
   if (lacksReplicas) connection.hasLackedReplicas = true;
   connection.isAbandoned = true;
   return true;
 }
 
 /** Whether the server has refused a command that may succeed on another connection. The client must not see that error. */
-export function willResend(e: Engine, connection: Connection, exchange: Exchange): boolean {
+export function willResend(engine: Engine, connection: Connection, exchange: Exchange): boolean {
   const error = exchange.localReply ? undefined : errorOf(exchange);
   const refusal = error === undefined ? undefined : classifyServerError(error);
   if (error === undefined || refusal === undefined) return false;
-  if (connection === replicaConnection(e)) return isUnavailable(error);
-  if (!canMove(e.session) || connection.reader.predict().mode === 'passthrough') return false;
+  if (connection === replicaConnection(engine)) return isUnavailable(error);
+  if (!canMove(engine.session) || connection.reader.predict().mode === 'passthrough') return false;
   const mayRetry = (refusalsOf(exchange)?.count ?? 0) < maxRefusals;
   if (connection.dial.role === 'replica') return mayRetry && isUnavailable(error);
   if (refusal === 'not-master') return mayRetry;
   // Resend after NOREPLICAS only if the master is about to get a replica.
-  return e.facts.topology().lacksReplicas === true || connection.hasLackedReplicas;
+  return engine.facts.topology().lacksReplicas === true || connection.hasLackedReplicas;
 }
 
 /** Counts how often in a row the same server has refused a command for the same kind of reason. */

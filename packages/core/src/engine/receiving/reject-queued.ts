@@ -9,20 +9,20 @@ import { mainConnection, replicaConnection, type Engine } from '../state.ts';
 import { rejectRequest } from './deliver.ts';
 
 /** Answers the queued commands with an error, unless earlier commands still wait for their replies. */
-export function rejectQueued(e: Engine, error: Error): void {
-  if (!hasAllReplies(e)) return;
+export function rejectQueued(engine: Engine, error: Error): void {
+  if (!hasAllReplies(engine)) return;
   const { code, message } = asSwitchmasterError(error, 'MASTER_UNREACHABLE');
   const notRun = errorReply(code, message);
-  const requests = e.requests.toArray();
+  const requests = engine.requests.toArray();
   const inTransactions = repliesBeforeExec(requests, earlierResult);
   for (const [at, request] of requests.entries()) {
     const reply = inTransactions[at] ?? earlierResult(request) ?? notRun;
-    e.requests.shift();
+    engine.requests.shift();
     // A client that waits for the reply to MULTI learns that there is no transaction, and will not end one.
-    if (request.command.kind === 'multi' && e.requests.bytes === 0) e.output.add(reply);
-    else rejectRequest(e, request, reply);
+    if (request.command.kind === 'multi' && engine.requests.bytes === 0) engine.output.add(reply);
+    else rejectRequest(engine, request, reply);
   }
-  e.waitingSince = undefined;
+  engine.waitingSince = undefined;
 }
 
 /** The reply to a command that has run, or may have run, on an earlier connection. */
@@ -33,6 +33,6 @@ function earlierResult(request: Request): Buffer | undefined {
   );
 }
 
-export function hasAllReplies(e: Engine): boolean {
-  return isDrained(mainConnection(e)) && isDrained(replicaConnection(e));
+export function hasAllReplies(engine: Engine): boolean {
+  return isDrained(mainConnection(engine)) && isDrained(replicaConnection(engine));
 }

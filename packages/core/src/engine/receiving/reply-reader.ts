@@ -100,7 +100,10 @@ export class ReplyReader {
       return this.#forwardUnparsed(bytes.subarray(at), readAt);
     const subscribes = next?.sent.command.kind === 'subscription';
     const header = parseHeader(bytes, at, subscribes || isResp2Subscriber(confirmed));
-    if (!header) return void (this.#partialHeader = bytes.subarray(at));
+    if (!header) {
+      this.#partialHeader = bytes.subarray(at);
+      return undefined;
+    }
     const exchange = isPush(header, confirmed, subscribes) ? undefined : next;
     const reply = (this.#current = new Reply(exchange, header, readAt, bytes, at));
     const isConfirmation = exchange && subscribes && header.type !== 'error';

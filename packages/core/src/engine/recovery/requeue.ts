@@ -24,7 +24,7 @@ export interface RequeueOptions {
 
 /** Replies are delivered up to the first command that is resent. That one and all later ones are requeued, in order. */
 export function deliverOrRequeue(
-  e: Engine,
+  engine: Engine,
   decisions: readonly Decision[],
   { reason, promoted }: RequeueOptions,
 ): void {
@@ -35,15 +35,15 @@ export function deliverOrRequeue(
   );
   // A late write shows that the next server descends from this one, so it also lacks what this one lacked.
   const isSuccessor = decisions.some(({ outcome }) => outcome === 'too-late');
-  const starts = blockingStarts(decisions, e.unblockedAt);
+  const starts = blockingStarts(decisions, engine.unblockedAt);
   for (const [at, decision] of decisions.entries()) {
     const { exchange, outcome, action, losses } = decision;
     const { request, reply } = exchange;
     const isAbsent = outcome === 'too-late' || (isSuccessor && request.retry?.absentOn !== undefined);
     const delivered = action === 'deliver' ? reply : undefined;
     const rejection = action === 'reject' ? rejectionOf(decision, reason) : undefined;
-    if (requeued.length === 0 && delivered) deliver(e, delivered);
-    else if (requeued.length === 0 && rejection) rejectRequest(e, request, rejection);
+    if (requeued.length === 0 && delivered) deliver(engine, delivered);
+    else if (requeued.length === 0 && rejection) rejectRequest(engine, request, rejection);
     else {
       const next = exchange.resendAs ?? request;
       next.timeoutFrom = request.timeoutFrom ?? starts[at];
@@ -55,12 +55,14 @@ export function deliverOrRequeue(
         refusals: refusalsOf(exchange),
         reply:
           rejection ??
-          (delivered ? (changedReply(e, exchange, delivered) ?? delivered.toBuffer()) : request.retry?.reply),
+          (delivered
+            ? (changedReply(engine, exchange, delivered) ?? delivered.toBuffer())
+            : request.retry?.reply),
       };
       requeued.push(next);
     }
   }
-  e.requests.requeue(requeued);
+  engine.requests.requeue(requeued);
 }
 
 export function inDoubtReply({ command }: Request, reason: string): Buffer {

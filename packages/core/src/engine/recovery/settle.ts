@@ -23,22 +23,22 @@ interface SettleOptions extends Findings, RequeueOptions {
   readonly hasTimedOut?: boolean;
 }
 
-export function hasUnknownOutcome(e: Engine, main: Connection, findings: Findings): boolean {
-  return outcomesOf(unsettled(main), evidenceOf(e, main, findings)).includes('may-have-run');
+export function hasUnknownOutcome(engine: Engine, main: Connection, findings: Findings): boolean {
+  return outcomesOf(unsettled(main), evidenceOf(engine, main, findings)).includes('may-have-run');
 }
 
 /**
  * Delivers, rejects or requeues every command whose reply the client has not received. Returns whether the stream can
  * continue. If not, commands in doubt are requeued without a reply, and the client library decides about them.
  */
-export function settle(e: Engine, main: Connection, options: SettleOptions): boolean {
-  const replica = replicaConnection(e);
+export function settle(engine: Engine, main: Connection, options: SettleOptions): boolean {
+  const replica = replicaConnection(engine);
   // The replies of the two connections have one order, so the replica's commands are requeued too.
   const affected = hasUnsettled(main) && replica && !isDrained(replica) ? replica : undefined;
-  const continues = settleAll(e, main, affected, options);
-  if (affected && e.reads) {
-    closeConnection(e, affected);
-    e.reads.state = { kind: 'none', retryAt: -Infinity };
+  const continues = settleAll(engine, main, affected, options);
+  if (affected && engine.reads) {
+    closeConnection(engine, affected);
+    engine.reads.state = { kind: 'none', retryAt: -Infinity };
   }
   return continues;
 }
@@ -51,14 +51,14 @@ export function hasUnsettled(connection: Connection | undefined): boolean {
 }
 
 /** Requeues the reads of a replica that has failed, with the master's later replies. Returns whether that was possible. */
-export function requeueReads(e: Engine, main: Connection | undefined): boolean {
+export function requeueReads(engine: Engine, main: Connection | undefined): boolean {
   const options = {
     wasSilent: false,
     promoted: undefined,
     reason: 'The replica failed',
     mayContinue: true,
   };
-  return settleAll(e, main, replicaConnection(e), options);
+  return settleAll(engine, main, replicaConnection(engine), options);
 }
 
 /** Whether a queued request was sent on an earlier connection and may have taken effect there. */
@@ -70,14 +70,15 @@ export function mayHaveRun({ retry }: Request): boolean {
  * A write that ran too late is in doubt after all if the client continues on another server than expected, as after an
  * undone promotion. Returns whether there is such a write.
  */
-export function reviewLateWrites(e: Engine, address: NodeAddress | undefined): boolean {
-  const queued = e.requests.toArray();
+export function reviewLateWrites(engine: Engine, address: NodeAddress | undefined): boolean {
+  const queued = engine.requests.toArray();
   const affected = queued.filter(
     ({ retry }) => retry?.absentOn && !(address && sameAddress(retry.absentOn, address)),
   );
   for (const request of affected) {
     const isResent =
-      mayRepeat(e, request, true) && !(request.command.kind === 'exec' && e.session.watch !== 'none');
+      mayRepeat(engine, request, true) &&
+      !(request.command.kind === 'exec' && engine.session.watch !== 'none');
     const reply = isResent ? undefined : inDoubtReply(request, 'The master changed');
     request.retry = {
       attempts: (request.retry?.attempts ?? 0) + 1,
@@ -91,7 +92,7 @@ export function reviewLateWrites(e: Engine, address: NodeAddress | undefined): b
 }
 
 function settleAll(
-  e: Engine,
+  engine: Engine,
   main: Connection | undefined,
   replica: Connection | undefined,
   options: SettleOptions,
@@ -101,16 +102,16 @@ function settleAll(
   if (messages.some(({ isStreaming }) => isStreaming) || main?.reader.predict().mode === 'passthrough')
     return false;
   const exchanges = [...unsettled(main), ...unsettled(replica)].toSorted((a, b) => a.sequence - b.sequence);
-  const outcomes = outcomesOf(exchanges, evidenceOf(e, main, options));
-  const losses = exchanges.map((exchange) => lossesOf(exchange, main, e.now));
+  const outcomes = outcomesOf(exchanges, evidenceOf(engine, main, options));
+  const losses = exchanges.map((exchange) => lossesOf(exchange, main, engine.now));
   const exhausted = exchanges.filter((_, at) => outcomes[at] === 'not-run' && exceedsLosses(losses[at] ?? 0));
   const isUnsafe =
-    e.session.isStrict && (outcomes.includes('may-have-run') || exchanges.some(readsEndOfStream));
+    engine.session.isStrict && (outcomes.includes('may-have-run') || exchanges.some(readsEndOfStream));
   // Without a command such as SELECT, the later ones would have another meaning.
   const continues = options.mayContinue && !isUnsafe && exhausted.every(keepsSession);
   // After a timeout, the server that has replied may stay the master, so a resend would run twice.
   const isResent = ({ request, reply }: Exchange): boolean =>
-    !(options.hasTimedOut && continues && reply?.isComplete) && mayRepeat(e, request, continues);
+    !(options.hasTimedOut && continues && reply?.isComplete) && mayRepeat(engine, request, continues);
   const actions = actionsFor(exchanges, outcomes, isResent);
   const decisions = exchanges.map((exchange, at) => ({
     exchange,
@@ -118,9 +119,9 @@ function settleAll(
     action: continues && exhausted.includes(exchange) ? 'reject' : (actions[at] ?? 'reject'),
     losses: losses[at] ?? 0,
   }));
-  if (main) deliverPushes(e, main);
-  deliverOrRequeue(e, decisions, options);
-  e.answered += exchanges.length;
+  if (main) deliverPushes(engine, main);
+  deliverOrRequeue(engine, decisions, options);
+  engine.answered += exchanges.length;
   return continues;
 }
 
@@ -135,8 +136,12 @@ function unsettled(connection: Connection | undefined): Exchange[] {
   return [...answered, ...withoutUnconfirmedTransactions(unanswered)];
 }
 
-function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promoted }: Findings): Evidence {
-  const replica = replicaConnection(e);
+function evidenceOf(
+  engine: Engine,
+  main: Connection | undefined,
+  { wasSilent, promoted }: Findings,
+): Evidence {
+  const replica = replicaConnection(engine);
   const fromReplica = new Set(unsettled(replica));
   const sourceOf = (exchange: Exchange): Connection | undefined =>
     fromReplica.has(exchange) ? replica : main;
@@ -145,10 +150,10 @@ function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promot
       main !== undefined &&
       exchange.reply !== undefined &&
       !isUnconfirmed(main, exchange) &&
-      checkReply(e, main, exchange.reply.readAt),
+      checkReply(engine, main, exchange.reply.readAt),
     isRefused(exchange) {
       const connection = sourceOf(exchange);
-      return connection !== undefined && willResend(e, connection, exchange);
+      return connection !== undefined && willResend(engine, connection, exchange);
     },
     wasSilent,
     promotedAt: promoted?.position,
@@ -156,10 +161,10 @@ function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promot
 }
 
 /** A push that follows a subscription must not overtake its confirmation, and is dropped. */
-function deliverPushes(e: Engine, { reader }: Connection): void {
+function deliverPushes(engine: Engine, { reader }: Connection): void {
   for (const reply of reader.messages.takeAll()) {
     if (reply.exchange && reply.exchange.sent.command.kind !== 'data') return;
-    if (!reply.exchange && reply.isComplete) deliver(e, reply);
+    if (!reply.exchange && reply.isComplete) deliver(engine, reply);
   }
 }
 

@@ -37,7 +37,10 @@ export function repliesBeforeExec(
   let result: Buffer | undefined;
   const replyTo = (request: Request): Buffer | undefined => {
     const { kind } = request.command;
-    if (kind === 'exec') return void (result = resultOf(request));
+    if (kind === 'exec') {
+      result = resultOf(request);
+      return undefined;
+    }
     const reply = result && (result[0] === errorMarker ? result : kind === 'multi' ? okReply : queuedReply);
     if (kind === 'multi') result = undefined;
     return reply;

@@ -66,12 +66,12 @@ export function writeBatch({ engine, connection, batch, exchanges, session }: Dr
 }
 
 export function sendInternal(
-  e: Engine,
+  engine: Engine,
   connection: Connection,
   args: Args,
   onReply: (text: string) => void,
 ): void {
-  const draft = beginBatch(e, connection);
+  const draft = beginBatch(engine, connection);
   addInternal(draft, args, onReply);
   writeBatch(draft, 0);
 }

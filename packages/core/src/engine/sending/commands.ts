@@ -15,11 +15,11 @@ import { addClientWait, addDurableWaits, canPrecedeWait } from './waits.ts';
 const maxLookups = 200;
 
 /** Sends the client's requests as one batch, with the engine's own commands between them. */
-export function sendCommands(e: Engine, connection: Connection, requests: readonly Request[]): void {
-  const draft = beginBatch(e, connection);
+export function sendCommands(engine: Engine, connection: Connection, requests: readonly Request[]): void {
+  const draft = beginBatch(engine, connection);
   const isMaster = connection.dial.role === 'master';
   const writes = isMaster && requests.some(({ command }) => command.effect === 'write');
-  const ranges = writes ? planOffsets(e, connection, requests) : undefined;
+  const ranges = writes ? planOffsets(engine, connection, requests) : undefined;
   let offsets = ranges && nextRange(draft, undefined);
   for (let at = 0, rangeStart = 0; at < requests.length; at++) {
     const request = requests[at] as Request;
@@ -27,7 +27,7 @@ export function sendCommands(e: Engine, connection: Connection, requests: readon
     if (kind === 'multi') loadScriptsOf(draft, untilExec(requests, at + 1));
     const exchange = addCommand(draft, request);
     exchange.offsets = offsets;
-    if (draft.session.mode !== 'passthrough') exchange.sequence = e.sent++;
+    if (draft.session.mode !== 'passthrough') exchange.sequence = engine.sent++;
     if (isMaster && effect === 'write') connection.offsetQueries.lastUncoveredWrite = exchange.sequence;
     if (!ranges) continue;
     const isLastChance = connection.offsetQueries.lastUncoveredWrite >= 0 && preventsQuery(requests, at + 1);
@@ -38,7 +38,7 @@ export function sendCommands(e: Engine, connection: Connection, requests: readon
     offsets = next;
   }
   if (writes) connection.hasWritten = true;
-  if (writes && e.options.durable) addDurableWaits(draft, e.options.durable);
+  if (writes && engine.options.durable) addDurableWaits(draft, engine.options.durable);
   writeBatch(draft, requests.length);
 }
 

@@ -12,17 +12,19 @@ import { hasStalledRecently } from './offset-ranges.ts';
  */
 
 /** Queries the offset as soon as a write needs one. */
-export function coverPendingWrites(e: Engine, connection: Connection): void {
-  if (connection.offsetQueries.lastUncoveredWrite < e.answered) return;
+export function coverPendingWrites(engine: Engine, connection: Connection): void {
+  if (connection.offsetQueries.lastUncoveredWrite < engine.answered) return;
   const isFailover =
-    connection.traffic === 'moved' || e.now < e.facts.confirmUntil() || e.facts.awaitsPromotion();
-  if (isFailover || hasStalledRecently(e, connection)) sendLateOffsetQuery(e, connection);
+    connection.traffic === 'moved' ||
+    engine.now < engine.facts.confirmUntil() ||
+    engine.facts.awaitsPromotion();
+  if (isFailover || hasStalledRecently(engine, connection)) sendLateOffsetQuery(engine, connection);
 }
 
 /** A blocked command gets its offset when it returns. Most stay blocked through the failover, and need none. */
-export function sendLateOffsetQuery(e: Engine, connection: Connection): void {
+export function sendLateOffsetQuery(engine: Engine, connection: Connection): void {
   if (connection.status !== 'open' || isBlocked(connection)) return;
-  const draft = beginBatch(e, connection);
+  const draft = beginBatch(engine, connection);
   addLateOffsetQuery(draft);
   writeBatch(draft, 0);
 }

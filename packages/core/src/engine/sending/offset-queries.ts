@@ -26,8 +26,8 @@ export interface OffsetQuery {
 
 type OnOffset = (position: History | undefined) => void;
 
-export function canQueryOffset(e: Engine, { denied }: Connection): boolean {
-  return !denied.has('info') && !e.facts.isAlone();
+export function canQueryOffset(engine: Engine, { denied }: Connection): boolean {
+  return !denied.has('info') && !engine.facts.isAlone();
 }
 
 /** Adds a query for the offset to a batch, and returns whether that was possible. */
@@ -39,12 +39,12 @@ export function addOffsetQuery(draft: Draft, onOffset: OnOffset): boolean {
 }
 
 /** Returns a query that the caller must send behind all commands so far. */
-export function beginOffsetQuery(e: Engine, connection: Connection, onOffset: OnOffset): OffsetQuery {
+export function beginOffsetQuery(engine: Engine, connection: Connection, onOffset: OnOffset): OffsetQuery {
   const { offsetQueries } = connection;
-  const id = idForRole(e, connection);
+  const id = idForRole(engine, connection);
   offsetQueries.lastUncoveredWrite = -1;
   const onReply = (text: string): void => {
-    const position = id === undefined ? readInfo(e, connection, text) : readRole(connection, id, text);
+    const position = id === undefined ? readInfo(engine, connection, text) : readRole(connection, id, text);
     offsetQueries.hasFailed = position === undefined;
     onOffset(position);
   };
@@ -62,10 +62,10 @@ function idForRole(
   return now - lastInfo.at < maxIdAgeMs ? lastInfo.id : undefined;
 }
 
-function readInfo(e: Engine, { offsetQueries, denied }: Connection, reply: string): History | undefined {
+function readInfo(engine: Engine, { offsetQueries, denied }: Connection, reply: string): History | undefined {
   if (isDenied(reply)) denied.add('info');
   const [, id, offset] = offsetInInfo.exec(reply) ?? [];
-  offsetQueries.lastInfo = id === undefined ? undefined : { id, at: e.now };
+  offsetQueries.lastInfo = id === undefined ? undefined : { id, at: engine.now };
   return id === undefined ? undefined : { id, offset: Number(offset) };
 }
 

@@ -33,14 +33,14 @@ export function hasStalledRecently({ now, facts }: Engine, { flow }: Connection)
 
 /** Decides how to divide a batch that has a write. Returns `undefined` if it gets no offsets. */
 export function planOffsets(
-  e: Engine,
+  engine: Engine,
   connection: Connection,
   requests: readonly Request[],
 ): OffsetRanges | undefined {
-  if (e.facts.isPromotionExpected() || e.now < e.facts.confirmUntil()) return inFailover;
+  if (engine.facts.isPromotionExpected() || engine.now < engine.facts.confirmUntil()) return inFailover;
   const isLong = connection.flow.inFlight + requests.length >= longPipeline;
   if (isLong && requests.some(({ command }) => command.kind === 'script')) return perScript;
-  return requests.length >= largeBatch || hasStalledRecently(e, connection) ? usual : undefined;
+  return requests.length >= largeBatch || hasStalledRecently(engine, connection) ? usual : undefined;
 }
 
 /** `length` counts the commands of the current range, including `request`. */

@@ -3,12 +3,12 @@ import { isResp2Subscriber } from '../session/session.ts';
 import { mainConnection, type Engine } from '../state.ts';
 
 /** Whether a replica should answer the request. */
-export function goesToReplica(e: Engine, { command, masterOnly, retry }: Request): boolean {
-  const { reads, options } = e;
-  if (!reads || masterOnly || retry || (reads.state.kind === 'none' && e.now < reads.state.retryAt))
+export function goesToReplica(engine: Engine, { command, masterOnly, retry }: Request): boolean {
+  const { reads, options } = engine;
+  if (!reads || masterOnly || retry || (reads.state.kind === 'none' && engine.now < reads.state.retryAt))
     return false;
   if (command.effect !== 'read' && options.replicaCommands?.includes(command.name) !== true) return false;
-  const session = mainConnection(e)?.reader.predict() ?? e.session;
+  const session = mainConnection(engine)?.reader.predict() ?? engine.session;
   const { transaction, watch, mode, settings } = session;
   const isPlain = !transaction && watch === 'none' && mode === 'commands' && !settings.isTracking;
   return isPlain && !isResp2Subscriber(session) && !reads.recentWrites.areRecent;

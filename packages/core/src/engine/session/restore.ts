@@ -11,11 +11,12 @@ import { subscriptionCommands } from './subscriptions.ts';
 import { sentCommands } from './transaction.ts';
 
 /** Replays the session on a connection. A connection for replica reads needs only the `settings`. */
-export function beginRestore(e: Engine, connection: Connection, scope: 'session' | 'settings'): Restore {
-  e.session = withCurrentCredentials(e.session, connection);
+export function beginRestore(engine: Engine, connection: Connection, scope: 'session' | 'settings'): Restore {
+  engine.session = withCurrentCredentials(engine.session, connection);
   connection.credentials = undefined;
-  if (e.lastReady?.end ?? e.inherited !== 'nothing') e.scripts.forgetServer(connection.peer?.server ?? '');
-  const { session } = e;
+  if (engine.lastReady?.end ?? engine.inherited !== 'nothing')
+    engine.scripts.forgetServer(connection.peer?.server ?? '');
+  const { session } = engine;
   const reopens = scope === 'session' && session.transaction !== undefined;
   const restore: Restore = {
     connection,
@@ -23,12 +24,12 @@ export function beginRestore(e: Engine, connection: Connection, scope: 'session'
     step: reopens ? 'settings' : 'transaction',
     refusal: undefined,
   };
-  const draft = beginBatch(e, connection);
+  const draft = beginBatch(engine, connection);
   const replay = (args: Args): void => addReplayed(draft, restore, args);
   if (!session.sharesCredentials) addLogout(draft, restore);
   settingCommands(session.settings).forEach(replay);
   if (reopens)
-    loadScriptsOf(draft, [...sentCommands(session.transaction), ...untilExec(e.requests.toArray(), 0)]);
+    loadScriptsOf(draft, [...sentCommands(session.transaction), ...untilExec(engine.requests.toArray(), 0)]);
   if (scope === 'session') modeCommands(session).forEach(replay);
   writeBatch(draft, 0);
   return restore;
@@ -38,14 +39,14 @@ export function beginRestore(e: Engine, connection: Connection, scope: 'session'
  * Returns whether the replay is complete. The commands of an open transaction are sent only when the server has accepted
  * `MULTI`, because they would otherwise run at once.
  */
-export function continueRestore(e: Engine, restore: Restore): boolean {
+export function continueRestore(engine: Engine, restore: Restore): boolean {
   const { connection, session, step } = restore;
   if (step === 'settings' && isIdle(connection)) {
     restore.step = 'transaction';
-    const draft = beginBatch(e, connection);
+    const draft = beginBatch(engine, connection);
     for (const request of sentCommands(session.transaction))
       addRewritten(draft, request).onReply = (text) =>
-        noteError(e, restore, request.command.name, text, false);
+        noteError(engine, restore, request.command.name, text, false);
     writeBatch(draft, 0);
   }
   return isIdle(connection);
@@ -94,14 +95,14 @@ function addReplayed(draft: Draft, restore: Restore, args: Args): void {
   );
 }
 
-function noteError(e: Engine, restore: Restore, name: string, reply: string, isFatal: boolean): void {
+function noteError(engine: Engine, restore: Restore, name: string, reply: string, isFatal: boolean): void {
   if (!reply.startsWith('-')) return;
   const error = reply.slice(1).trim();
   const refusal = restore.connection.dial.role === 'master' ? classifyServerError(error) : undefined;
   const isTransient =
     /^(?:BUSY|LOADING) /.test(error) ||
     refusal === 'not-master' ||
-    (refusal === 'no-replicas' && e.facts.topology().lacksReplicas === true);
+    (refusal === 'no-replicas' && engine.facts.topology().lacksReplicas === true);
   if (isFatal || isTransient) restore.refusal ??= { name: name.toUpperCase(), error, isTransient };
 }
 

@@ -5,10 +5,10 @@ import { nextSession } from '../session/session.ts';
 import type { Engine } from '../state.ts';
 
 /** Records the commands that are in flight on the short path as exchanges. */
-export function leaveShortPath(e: Engine, { shortPath, reader, lastReadAt }: Connection): void {
+export function leaveShortPath(engine: Engine, { shortPath, reader, lastReadAt }: Connection): void {
   if (shortPath.runs.length === 0) return;
   const exchanges: Exchange[] = [];
-  let sequence = e.answered;
+  let sequence = engine.answered;
   let predicted = reader.confirmed;
   for (const { source, batch, answered, offsets, onReply } of shortPath.runs.takeAll()) {
     for (const [at, request] of requestsIn(source).entries()) {
@@ -19,7 +19,7 @@ export function leaveShortPath(e: Engine, { shortPath, reader, lastReadAt }: Con
         exchanges.push(Object.assign(exchange, { offsets, onReply, sequence: onReply ? -1 : sequence++ }));
       } else {
         // The client may have the first replies of a transaction.
-        e.session = nextSession(e.session, request, 'succeeded');
+        engine.session = nextSession(engine.session, request, 'succeeded');
         reader.confirmed = predicted;
       }
     }

@@ -13,7 +13,7 @@ let counter = new MessageCounter();
  * Delivers the complete replies of a chunk, if there is one, none is an error, and they pass the reply check. Returns
  * whether it did.
  */
-export function receiveOnShortPath(e: Engine, connection: Connection, chunk: Buffer): boolean {
+export function receiveOnShortPath(engine: Engine, connection: Connection, chunk: Buffer): boolean {
   const { shortPath, reader, flow } = connection;
   const first = shortPath.runs.peek();
   if (!first) return false;
@@ -22,13 +22,17 @@ export function receiveOnShortPath(e: Engine, connection: Connection, chunk: Buf
   const end = ends.at(-1);
   if (end === undefined || ends.length + (end < bytes.length ? 1 : 0) > flow.inFlight) return false;
   const mayHaveWrite = first.hasWrite || shortPath.runs.length > 1;
-  if (mayHaveWrite && (e.now < e.facts.confirmUntil() || !checkReply(e, connection, e.now))) return false;
-  answerRuns(e, connection, bytes, ends);
+  if (
+    mayHaveWrite &&
+    (engine.now < engine.facts.confirmUntil() || !checkReply(engine, connection, engine.now))
+  )
+    return false;
+  answerRuns(engine, connection, bytes, ends);
   shortPath.partialReply = end < bytes.length ? bytes.subarray(end) : undefined;
   reader.answered += ends.length;
-  connection.lastReadAt = connection.progressAt = e.now;
-  flow.received(reader.answered, e.now, first.batch.sentAt, e.facts.msSinceLastPoll);
-  flushOutput(e);
+  connection.lastReadAt = connection.progressAt = engine.now;
+  flow.received(reader.answered, engine.now, first.batch.sentAt, engine.facts.msSinceLastPoll);
+  flushOutput(engine);
   return true;
 }
 
@@ -46,7 +50,7 @@ function endsOfReplies(bytes: Buffer): number[] {
   return hasPush ? [] : ends;
 }
 
-function answerRuns(e: Engine, { shortPath }: Connection, bytes: Buffer, ends: readonly number[]): void {
+function answerRuns(engine: Engine, { shortPath }: Connection, bytes: Buffer, ends: readonly number[]): void {
   let taken = 0;
   let from = 0;
   for (let run = shortPath.runs.peek(); run && taken < ends.length; run = shortPath.runs.peek()) {
@@ -55,11 +59,11 @@ function answerRuns(e: Engine, { shortPath }: Connection, bytes: Buffer, ends: r
     const to = ends[taken - 1] ?? from;
     if (run.onReply) run.onReply(bytes.toString('latin1', from, to));
     else {
-      e.output.add(bytes, from, to);
-      e.answered += count;
+      engine.output.add(bytes, from, to);
+      engine.answered += count;
     }
     from = to;
-    if (run.hasWrite) e.unconfirmedWrites.acknowledged(e.now);
+    if (run.hasWrite) engine.unconfirmedWrites.acknowledged(engine.now);
     run.answered += count;
     if (run.answered < run.commands) return;
     shortPath.runs.shift();

@@ -12,31 +12,32 @@ import type { Run } from './state.ts';
 const maxBatchBytes = 1024 * 1024;
 
 /** Sends the client's input on the short path, and returns whether that was possible. */
-export function sendOnShortPath(e: Engine, connection: Connection): boolean {
-  const source = e.requests.onlyChunk;
-  if (!source || source.length > maxBatchBytes || !isAvailable(e, connection)) return false;
+export function sendOnShortPath(engine: Engine, connection: Connection): boolean {
+  const source = engine.requests.onlyChunk;
+  if (!source || source.length > maxBatchBytes || !isAvailable(engine, connection)) return false;
   const server = connection.peer?.server ?? '';
-  const requests = parseIfSimple(e, server, source);
-  if (!requests || !e.facts.mayWrite(connection)) return false;
+  const requests = parseIfSimple(engine, server, source);
+  if (!requests || !engine.facts.mayWrite(connection)) return false;
   const { length: commands } = requests;
-  const batch = { server, sentAt: e.now, yielded: undefined };
+  const batch = { server, sentAt: engine.now, yielded: undefined };
   const hasWrite = requests.some(isWrite);
-  const ranges = hasWrite && canQueryOffset(e, connection) ? planOffsets(e, connection, requests) : undefined;
+  const ranges =
+    hasWrite && canQueryOffset(engine, connection) ? planOffsets(engine, connection, requests) : undefined;
   const whole = { batch, source, commands, hasWrite, offsets: undefined, onReply: undefined, answered: 0 };
-  const runs = ranges ? withOffsetQueries(e, connection, batch, requests, ranges) : [whole];
-  e.requests.dropOnlyChunk();
-  e.sent += commands;
+  const runs = ranges ? withOffsetQueries(engine, connection, batch, requests, ranges) : [whole];
+  engine.requests.dropOnlyChunk();
+  engine.sent += commands;
   if (hasWrite) connection.hasWritten = true;
-  if (hasWrite && !ranges) connection.offsetQueries.lastUncoveredWrite = e.sent - 1;
+  if (hasWrite && !ranges) connection.offsetQueries.lastUncoveredWrite = engine.sent - 1;
   for (const run of runs) add(connection, run);
-  e.effects.push({ type: 'write', connection, chunks: ranges ? join(runs) : [source], batch, commands });
+  engine.effects.push({ type: 'write', connection, chunks: ranges ? join(runs) : [source], batch, commands });
   return true;
 }
 
-function isAvailable(e: Engine, connection: Connection): boolean {
-  const { session, reads, options, input, unconfirmedWrites, facts } = e;
+function isAvailable(engine: Engine, connection: Connection): boolean {
+  const { session, reads, options, input, unconfirmedWrites, facts } = engine;
   const { shortPath, traffic, flow, reader } = connection;
-  if (traffic !== 'flowing' || facts.isPromotionExpected() || e.now < facts.confirmUntil()) return false;
+  if (traffic !== 'flowing' || facts.isPromotionExpected() || engine.now < facts.confirmUntil()) return false;
   if (shortPath.runs.length > 0) return flow.capacity(shortPath.bytes, session.isStrict, false) > 0;
   if (reads || options.durable || input !== 'open' || unconfirmedWrites.isLatestLost) return false;
   const isPlain = !session.transaction && !session.caching && !receivesPushes(reader.confirmed);
@@ -44,16 +45,18 @@ function isAvailable(e: Engine, connection: Connection): boolean {
 }
 
 /** The commands in `source`, if all of them are complete and may take the short path. */
-function parseIfSimple(e: Engine, server: string, source: Buffer): Request[] | undefined {
+function parseIfSimple(engine: Engine, server: string, source: Buffer): Request[] | undefined {
   const requests: Request[] = [];
   let isInTransaction = false;
   for (let at = 0; at < source.length;) {
     const request = parseRequest(source, at);
     if (!request || !('command' in request)) return undefined;
     const { kind, isKnown, isBlocking } = request.command;
-    if (kind === (isInTransaction ? 'exec' : 'multi') && e.session.watch === 'none')
+    if (kind === (isInTransaction ? 'exec' : 'multi') && engine.session.watch === 'none')
       isInTransaction = !isInTransaction;
-    else if (kind === 'script' ? !useScript(e, server, request) : kind !== 'data' || !isKnown || isBlocking)
+    else if (
+      kind === 'script' ? !useScript(engine, server, request) : kind !== 'data' || !isKnown || isBlocking
+    )
       return undefined;
     requests.push(request);
     at = request.to;
@@ -70,7 +73,7 @@ function useScript({ scripts }: Engine, server: string, request: Request): boole
 }
 
 function withOffsetQueries(
-  e: Engine,
+  engine: Engine,
   connection: Connection,
   batch: Batch,
   requests: readonly Request[],
@@ -79,7 +82,7 @@ function withOffsetQueries(
   const runs: Run[] = [];
   const nextRange = (ended: Offsets | undefined): Offsets => {
     const next: Offsets = { before: undefined, after: undefined };
-    const { request, onReply } = beginOffsetQuery(e, connection, (position) => {
+    const { request, onReply } = beginOffsetQuery(engine, connection, (position) => {
       next.before = position;
       if (ended) ended.after = position;
     });
