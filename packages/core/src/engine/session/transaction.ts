@@ -1,4 +1,5 @@
-import { createRequest, type Request } from '../protocol/request.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { argsOf, createRequest, type Request } from '../protocol/request.ts';
 
 /** What the client has sent since `MULTI`. */
 export interface Transaction {
@@ -28,11 +29,11 @@ export const emptyTransaction: Transaction = {
   hasScripts: false,
 };
 
-export function withCommand(
-  { last, bytes, hasSettings, hasScans, hasScripts }: Transaction,
-  request: Request,
-  isQueued: boolean,
-): Transaction {
+export function withCommand(transaction: Transaction, request: Request, isQueued: boolean): Transaction {
+  const { last, bytes, hasSettings, hasScans, hasScripts } = transaction;
+  // The server keeps nothing of a refused command, so the same one again changes nothing.
+  if (!isQueued && last?.isQueued === false && isDeepStrictEqual(argsOf(last.request), argsOf(request)))
+    return transaction;
   const { kind } = request.command;
   return {
     last: { request, isQueued, previous: last },
