@@ -62,7 +62,10 @@ export function safeUntilOf(
 }
 
 export function confirmUntilOf(resolver: object & { [confirmUntilBrand]?: () => number }): number {
-  return resolver[confirmUntilBrand]?.() ?? -Infinity;
+  const confirmUntil = resolver[confirmUntilBrand]?.();
+  if (confirmUntil !== undefined) return confirmUntil;
+  warnIfOlder(resolver, resolverBrand, 'resolver', 'replicas do not confirm writes in a planned failover');
+  return -Infinity;
 }
 
 export function allowsReads(resolver: object & { [allowsReadsBrand]?: () => boolean }): boolean {

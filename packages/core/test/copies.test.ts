@@ -68,7 +68,10 @@ describe('the contract between copies', () => {
     const keys = Object.values(contract).flatMap((one) =>
       typeof one === 'symbol' ? Symbol.keyFor(one) : [],
     );
-    const released = 'access address client-credentials error resolver safe-until sentinel-set'.split(' ');
+    const released =
+      'access address allows-reads authenticated client-credentials confirm-until error resolver safe-until sentinel-set'.split(
+        ' ',
+      );
     expect(keys).toEqual(expect.arrayContaining(released.map((name) => `switchmaster.${name}`)));
   });
 
@@ -105,6 +108,24 @@ describe('the contract between copies', () => {
     }
     await eventually(() => expect(resolver.topology).toMatchObject({ minority: true, phase: 'holding' }));
     expect(warnings).toEqual([expect.stringMatching(/^This sentinel set comes from an older copy/)]);
+  });
+
+  it('names each safety check that an older copy lacks, once', async () => {
+    const warnings = recordWarnings();
+    await using fakes = await startFakes();
+    await using set = theirs.createSentinelSet({ sentinels: fakes.addresses });
+    await using current = ours.createResolver({ name: 'mymaster', sentinels: set });
+    expect([current, {}].map(contract.confirmUntilOf)).toEqual([-Infinity, -Infinity]);
+    expect(warnings).toEqual([]);
+    const older = without(current, contract.safeUntilBrand, contract.confirmUntilBrand);
+    contract.safeUntilOf(older);
+    expect([older, older].map(contract.confirmUntilOf)).toEqual([-Infinity, -Infinity]);
+    expect(contract.nodeDefaultsOf(without(set, contract.nodeDefaultsBrand))).toEqual({});
+    expect(warnings).toEqual([
+      expect.stringContaining('if the process stalls'),
+      expect.stringContaining('replicas do not confirm writes'),
+      expect.stringContaining('`node.tls`'),
+    ]);
   });
 
   it("warns once about an older copy's resolver, but not about a current or a custom one", async () => {
