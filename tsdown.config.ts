@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { defineConfig } from 'tsdown';
+import { defineConfig, type Rolldown } from 'tsdown';
 
 type Exports = Record<string, string | { '@switchmaster/source'?: string }>;
 
@@ -10,6 +10,19 @@ const entry = Object.values(exports).flatMap((target) =>
   typeof target === 'object' && target['@switchmaster/source'] ? [target['@switchmaster/source']] : [],
 );
 
+// Jest refuses `import()` in CommonJS mode. Rolldown's `dynamicImportInCjs: false` would put `require()` into a callback,
+// but bundlers tolerate a missing optional package only if its `require()` is directly inside a `try` block.
+const requireInCommonJs: Rolldown.Plugin = {
+  name: 'require-in-commonjs',
+  renderChunk(source, { fileName }) {
+    if (!fileName.endsWith('.cjs')) return null;
+    const code = source.replaceAll('await import("', 'await require("');
+    if (/\bimport\([^)]/.test(code))
+      this.error(`${fileName} calls import(). Write \`await import('name')\`, which becomes require().`);
+    return { code, map: null };
+  },
+};
+
 export default defineConfig({
   cwd: process.cwd(),
   entry,
@@ -17,6 +30,7 @@ export default defineConfig({
   platform: 'node',
   target: 'node20.19',
   sourcemap: true,
+  plugins: [requireInCommonJs],
   // Node.js keeps the source text of loaded modules in memory. Editors read the JSDoc from the declaration files.
   outputOptions: { comments: { jsdoc: false }, sourcemapExcludeSources: true },
   logLevel: 'warn',
