@@ -1,6 +1,7 @@
 import { createResolver, isResolver, type Resolver, SwitchmasterError } from '@switchmaster/core';
 import type { Breaker } from './breaker/breaker.ts';
 import { ProtectedConnection } from './breaker/protected-connection.ts';
+import type { EntriesOptions } from './entries/common.ts';
 import { EntryReader } from './entries/reader.ts';
 import { EntryWriter } from './entries/writer.ts';
 import { ErrorReporter } from './error-reporter.ts';
@@ -10,13 +11,18 @@ import { Memory } from './memory.ts';
 import type { ParsedStoreOptions } from './options.ts';
 import { connectionOf, type CacheClient, type Connection } from './redis/client.ts';
 import { createDefaultClient } from './redis/default-client.ts';
+import { asStoreError } from './redis/server-errors.ts';
 
 /** How long an operation after `disconnect()` waits for its new client, in addition to its timeout. */
 const lateConnectMs = 2000;
 
+/** How long `getClient()` waits for the client to connect. */
+const getClientTimeoutMs = 5000;
+
 export interface BackendListener {
   state(state: Breaker['state']): void;
   error(error: SwitchmasterError): void;
+  throwsOnErrors(): boolean;
 }
 
 /** Everything behind a store that `disconnect()` closes: the client, the resolver, the journal and the in-memory cache. */
@@ -24,6 +30,7 @@ export class Backend {
   readonly resolver: Resolver | undefined;
   readonly journal: Journal;
   readonly connection: ProtectedConnection;
+  readonly entries: EntriesOptions;
   readonly reader: EntryReader;
   readonly writer: EntryWriter;
   client: CacheClient | undefined;
@@ -44,10 +51,15 @@ export class Backend {
     this.#errors = new ErrorReporter({
       resolver: this.resolver,
       hasConnected: () => isLate || this.connection.queue.hasConnected,
+      throwsOnErrors: () => listener.throwsOnErrors(),
       emit: (error) => listener.error(error),
     });
     const memory = options.memory && new Memory(options.memory);
-    const shared = { ...options, journal: this.journal, layout: layouts[options.layout] };
+    const shared = {
+      ...options,
+      journal: this.journal,
+      layout: layouts[options.layout](options.keyPrefixSeparator),
+    };
     const canFollow = !isLate || this.resolver?.topology.phase !== 'closed';
     this.connection = new ProtectedConnection(
       {
@@ -71,9 +83,21 @@ export class Backend {
       this.connection.queue.resumeTimeouts();
     }
     if (this.journal.size > 0) void this.connection.flush();
-    const entries = { ...shared, connection: this.connection, memory };
-    this.reader = new EntryReader(entries);
-    this.writer = new EntryWriter(entries);
+    this.entries = { ...shared, errors: this.#errors, connection: this.connection, memory };
+    this.reader = new EntryReader(this.entries);
+    this.writer = new EntryWriter(this.entries);
+  }
+
+  /** Resolves with the client once it is connected, because the store's own client has no offline queue. */
+  async connectedClient(): Promise<CacheClient> {
+    const { queue } = this.connection;
+    const connection = await queue.connection;
+    try {
+      if (!connection.isReady) await this.connection.track(() => queue.request(['PING'], getClientTimeoutMs));
+    } catch (error) {
+      if (!connection.isReady) throw this.#errors.explain(asStoreError(error, 'getClient()'));
+    }
+    return connection.client;
   }
 
   async #createClient(isLate: boolean): Promise<Connection> {

@@ -1,13 +1,16 @@
 import { Keyv, type Deserialize } from 'keyv';
+import { setOwner } from './keyv-owner.ts';
 import { assertKeyv5, assertNotWrappedByNest } from './keyv-version.ts';
 import { readEntry } from './layout/keyv-entry.ts';
-import type { StoreOptions } from './options.ts';
+import { parseStoreOptions, type StoreOptions } from './options.ts';
 import { SwitchmasterStore } from './store.ts';
 
 /** Creates a Keyv 5 on a new {@link SwitchmasterStore}. */
 export function createKeyv(options: StoreOptions): Keyv {
   assertKeyv5();
-  return new StoreKeyv(options);
+  // With an explicit layout, the store does not warn about a Keyv without a namespace.
+  const { layout } = parseStoreOptions(options);
+  return new StoreKeyv(Object.create(options, { layout: { value: layout } }) as StoreOptions);
 }
 
 class StoreKeyv extends Keyv {
@@ -25,6 +28,7 @@ class StoreKeyv extends Keyv {
       ...(options.ttlMs !== undefined && { ttl: options.ttlMs }),
     });
     this.#options = options;
+    setOwner(this.store as SwitchmasterStore, this);
   }
 
   override get namespace(): string | undefined {

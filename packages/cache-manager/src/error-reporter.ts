@@ -1,11 +1,13 @@
 import { SwitchmasterError, type Resolver } from '@switchmaster/core';
 import { diagnose } from '@switchmaster/core/internal';
+import { Failure } from './breaker/failure.ts';
 import { NotSentError } from './redis/request.ts';
 import { rejectionCodeOf } from './redis/server-errors.ts';
 
 export interface ErrorReporterOptions {
   readonly resolver: Resolver | undefined;
   readonly hasConnected: () => boolean;
+  readonly throwsOnErrors: () => boolean;
   readonly emit: (error: SwitchmasterError) => void;
 }
 
@@ -26,17 +28,47 @@ export class ErrorReporter {
     this.#options = options;
   }
 
+  /** Whether the application has set `throwOnErrors`. */
+  get throwsOnErrors(): boolean {
+    return this.#options.throwsOnErrors();
+  }
+
   report(error: SwitchmasterError): void {
-    const { resolver, hasConnected, emit } = this.#options;
+    const { hasConnected, emit } = this.#options;
     const rejection = rejectionCodeOf(error.cause);
     if (rejection) this.#warn(rejection, error.message);
     if (!hasConnected())
       this.#connectTimer ??= setTimeout(() => this.#warnIfNeverConnected(), connectGraceMs);
-    const cause = error instanceof NotSentError && diagnose(resolver);
-    if (!cause) return emit(error);
-    const message = `${error.message}: ${cause.message}`;
-    if (cause.permanent) this.#warn(noConnection, message);
-    emit(new SwitchmasterError(error.code, message, { cause, permanent: cause.permanent }));
+    const explained = this.explain(error);
+    if (explained !== error && explained.permanent) this.#warn(noConnection, explained.message);
+    emit(explained);
+  }
+
+  /** Adds the reason why there is no master to the error of a command that was not sent. */
+  explain(error: SwitchmasterError): SwitchmasterError {
+    const cause = error instanceof NotSentError && diagnose(this.#options.resolver);
+    if (!cause) return error;
+    return new SwitchmasterError(error.code, `${error.message}: ${cause.message}`, {
+      cause,
+      permanent: cause.permanent,
+    });
+  }
+
+  /** Throws if `reply` is a failure and the application has set `throwOnErrors`. */
+  throwIfEnabled(reply: unknown): void {
+    if (reply instanceof Failure && this.throwsOnErrors) throw this.explain(reply.toError());
+  }
+
+  /** Reports even while the breaker is open, because the journal cannot repeat the deletes that a listing was meant for. */
+  reportIncompleteListing(failure: Failure): void {
+    const { code, message, cause, permanent } = this.explain(failure.toError());
+    const error = new SwitchmasterError(code, `The list of cache keys may be incomplete. ${message}`, {
+      cause,
+      permanent,
+    });
+    this.#options.emit(error);
+    if (this.throwsOnErrors) throw error;
+    this.#warn('listing', error.message);
   }
 
   /** Reports that no client could be created. */

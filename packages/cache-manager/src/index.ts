@@ -4,4 +4,5 @@ export { createLegacyStore, type LegacyStore, type LegacyStoreConfig } from './l
 export type { LayoutName } from './layout/layout.ts';
 export type { BreakerOptions, JournalOptions, MemoryOptions, StoreOptions } from './options.ts';
 export type { StoreEvents } from './store-events.ts';
-export { SwitchmasterStore, type StoreEntry, type StoreStats } from './store.ts';
+export type { StoreEntry, StoreStats } from './store-types.ts';
+export { SwitchmasterStore } from './store.ts';

@@ -1,7 +1,8 @@
 import type { Keyv } from 'keyv';
 import { createKeyv } from './create-keyv.ts';
 import type { StoreOptions } from './options.ts';
-import type { SwitchmasterStore } from './store.ts';
+import type { CacheClient } from './redis/client.ts';
+import { untilClientLoaded, type SwitchmasterStore } from './store.ts';
 
 /** The options of cache-manager 5 and of Nest 10's `CacheModule` that the store uses. Its own options take precedence. */
 export interface LegacyStoreConfig {
@@ -15,7 +16,14 @@ export interface LegacyStoreConfig {
 export interface LegacyStore {
   /** The underlying adapter, with `ready()`, `stats` and events. */
   readonly adapter: SwitchmasterStore;
-  /** The store factory that `caching()` and `CacheModule` call with their options. It opens no further connection. */
+  /** The Redis client. If the store creates its own, this is `undefined` until the client library has loaded. */
+  readonly client: CacheClient | undefined;
+  /** Resolves with the connected Redis client. */
+  readonly getClient: () => Promise<CacheClient>;
+  /**
+   * The store factory that `caching()` and `CacheModule` call with their options. It opens no further connection. They await
+   * its result, which waits until `client` is set.
+   */
   readonly create: (config?: LegacyStoreConfig) => LegacyStore;
   readonly get: <T>(key: string) => Promise<T | undefined>;
   readonly set: (key: string, value: unknown, ttl?: unknown) => Promise<void>;
@@ -25,6 +33,8 @@ export interface LegacyStore {
   readonly mdel: (...keys: string[]) => Promise<void>;
   /** Deletes all keys in the namespace. */
   readonly reset: () => Promise<void>;
+  /** Deletes the keys that match a Redis glob pattern. Resolves with `false` if that is left to the journal. */
+  readonly deleteByPattern: (pattern: string) => Promise<boolean>;
   /** Lists the keys that match a Redis glob pattern. */
   readonly keys: (pattern?: string) => Promise<string[]>;
   /** The remaining TTL, as `PTTL` reports it: -1 if the key never expires, and -2 if it does not exist. */
@@ -54,9 +64,13 @@ export function legacyStoreOf(keyv: Keyv, defaultTtl?: number): LegacyStore {
   const ttlOr = (ttl: unknown): number | undefined => (ttl as number | undefined) ?? keyv.ttl ?? defaultTtl;
   return {
     adapter,
+    get client() {
+      return adapter.client;
+    },
+    getClient: () => adapter.getClient(),
     create: ({ ttl, namespace } = {}) => {
       if (namespace && !keyv.namespace) keyv.namespace = namespace;
-      return legacyStoreOf(keyv, ttl);
+      return awaitingClient(legacyStoreOf(keyv, ttl));
     },
     get: (key) => keyv.get(key),
     set: async (key, value, ttl) => void (await keyv.set(key, value, ttlOr(ttl))),
@@ -67,6 +81,7 @@ export function legacyStoreOf(keyv: Keyv, defaultTtl?: number): LegacyStore {
     },
     mdel: async (...keys) => void (await keyv.deleteMany(keys)),
     reset: () => keyv.clear(),
+    deleteByPattern: (pattern) => adapter.deleteByPattern(pattern),
     keys: (pattern) => adapter.keys(pattern),
     ttl: async (key) => {
       const entry = await keyv.get(key, { raw: true });
@@ -75,4 +90,11 @@ export function legacyStoreOf(keyv: Keyv, defaultTtl?: number): LegacyStore {
     },
     disconnect: () => keyv.disconnect(),
   };
+}
+
+/** Services read `store.client` in their constructors. The result is usable at once, and is also a promise for the host to await. */
+function awaitingClient(store: LegacyStore): LegacyStore {
+  if (store.client) return store;
+  const loaded: object = untilClientLoaded(store.adapter).then(() => store);
+  return Object.defineProperties(loaded, Object.getOwnPropertyDescriptors(store)) as LegacyStore;
 }

@@ -11,6 +11,8 @@ describe('parseStoreOptions()', () => {
       resolver: undefined,
       client,
       namespace: 'cache',
+      keyPrefixSeparator: '::',
+      throwOnErrors: false,
       layout: 'keyv',
       ttlMs: undefined,
       readTimeoutMs: 250,
@@ -43,6 +45,13 @@ describe('parseStoreOptions()', () => {
     [
       { client, readTimeoutMs: 0 },
       /`readTimeoutMs`: expected a duration in milliseconds greater than 0, got 0/,
+    ],
+    [{ client, throwOnErrors: 'yes' }, /`throwOnErrors`: expected/],
+    [{ client, keyPrefixSeparator: 1 }, /`keyPrefixSeparator`: expected a string/],
+    [{ client, keyPrefixSeparator: ':', layout: 'json' }, /`keyPrefixSeparator`: expected no value/],
+    [
+      { client, keyPrefixSeparator: '', layout: 'no-namespace' },
+      /`keyPrefixSeparator`: expected a non-empty/,
     ],
     [{ client, ttlMs: -1 }, /`ttlMs`: expected/],
     [{ client, breaker: { failures: 0.5 } }, /`breaker.failures`: expected a whole number/],

@@ -9,7 +9,7 @@ import {
 import type { BreakerSettings } from './breaker/breaker.ts';
 import type { CacheClient } from './redis/client.ts';
 import type { JournalSettings } from './journal/journal.ts';
-import { parseNamespace } from './layout/keys.ts';
+import { defaultSeparator, parseNamespace } from './layout/keys.ts';
 import { layouts, type LayoutName } from './layout/layout.ts';
 import type { MemorySettings } from './memory.ts';
 
@@ -74,6 +74,16 @@ export interface StoreOptions {
    */
   readonly namespace?: string | undefined;
   /**
+   * The string between the namespace and the key, as in `@keyv/redis`. With `':'`, `clear()` of the namespace `app` also
+   * deletes the keys of a namespace `app:v2`. Default: `'::'`.
+   */
+  readonly keyPrefixSeparator?: string | undefined;
+  /**
+   * Makes failed reads, writes and listings reject. A rejected `set()` does not delete the previous value. Set it if a miss
+   * would be a wrong answer, as for revoked sessions. Default: `false`.
+   */
+  readonly throwOnErrors?: boolean | undefined;
+  /**
    * The storage format. Set it to share a cache with another library.
    *
    * - `'keyv'` (default): `namespace::key` and Keyv's value format, like `@keyv/redis` with a namespace.
@@ -91,7 +101,7 @@ export interface StoreOptions {
   readonly readTimeoutMs?: number | undefined;
   /** The timeout of writes and deletes, in milliseconds. Default: 500. */
   readonly writeTimeoutMs?: number | undefined;
-  /** The timeout of `clear()`, in milliseconds. Default: 5000. */
+  /** The timeout of each step of `clear()` and `deleteByPattern()`, in milliseconds. Default: 5000. */
   readonly clearTimeoutMs?: number | undefined;
   /** Tunes the circuit breaker. */
   readonly breaker?: BreakerOptions | undefined;
@@ -105,6 +115,8 @@ export interface ParsedStoreOptions {
   readonly resolver: Resolver | Deployment | undefined;
   readonly client: CacheClient | undefined;
   readonly namespace: string;
+  readonly keyPrefixSeparator: string;
+  readonly throwOnErrors: boolean;
   readonly layout: LayoutName;
   readonly ttlMs: number | undefined;
   readonly readTimeoutMs: number;
@@ -119,6 +131,8 @@ const optionNames = [
   'resolver',
   'client',
   'namespace',
+  'keyPrefixSeparator',
+  'throwOnErrors',
   'layout',
   'ttlMs',
   'readTimeoutMs',
@@ -140,10 +154,13 @@ export function parseStoreOptions(options: StoreOptions): ParsedStoreOptions {
   if (!isSet(resolver) && !isSet(client)) {
     throw validate.invalid('resolver', 'a resolver or resolver options, unless `client` is set', 'none');
   }
+  const keyPrefixSeparator = parseSeparator(options);
   return {
     resolver: isSet(resolver) ? resolver : undefined,
     client: isSet(client) ? client : undefined,
-    namespace: parseNamespace(options.namespace ?? 'cache'),
+    namespace: parseNamespace(options.namespace ?? 'cache', keyPrefixSeparator),
+    keyPrefixSeparator,
+    throwOnErrors: validate.flag(options.throwOnErrors, 'throwOnErrors', false),
     layout: parseLayout(options.layout, options.namespace),
     ttlMs: parseTtl(options.ttlMs),
     readTimeoutMs: validate.duration(options.readTimeoutMs, 'readTimeoutMs', 250),
@@ -187,6 +204,17 @@ function parseLayout(layout: LayoutName = 'keyv', namespace: string | undefined)
     );
   }
   return layout;
+}
+
+function parseSeparator({ keyPrefixSeparator: separator, layout }: StoreOptions): string {
+  if (!isSet(separator)) return defaultSeparator;
+  const invalid = (expected: string): Error =>
+    validate.invalid('keyPrefixSeparator', expected, validate.show(separator));
+  if (typeof separator !== 'string') throw invalid('a string');
+  if (layout === 'json') throw invalid("no value, because the layout 'json' has no namespaces");
+  if (layout === 'no-namespace' && separator === '')
+    throw invalid('a non-empty string, because clear() skips the keys that contain it');
+  return separator;
 }
 
 function parseBreaker(breaker: BreakerOptions): BreakerSettings {

@@ -1,4 +1,5 @@
-import type { Follower, Resolver, SwitchEvent } from '@switchmaster/core';
+import { EventEmitter } from 'node:events';
+import type { Follower, Resolver } from '@switchmaster/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SwitchmasterStore } from './store.ts';
 
@@ -11,16 +12,14 @@ class Deployment {
   #delayed: (() => void)[] | undefined;
   #runsLate = false;
   #follower: Follower | undefined;
-  #onSwitch: ((event: Partial<SwitchEvent>) => void) | undefined;
+  readonly #events = new EventEmitter();
 
   constructor() {
     const resolver = {
       [Symbol.for('switchmaster.resolver')]: true,
+      topology: {},
       follow: (follower: Follower) => ((this.#follower = follower), () => {}),
-      on: (_: string, listener: (event: Partial<SwitchEvent>) => void) => (
-        (this.#onSwitch = listener),
-        () => {}
-      ),
+      on: (name: string, listener: () => void) => (this.#events.on(name, listener), () => {}),
     } as unknown as Resolver;
     const client = {
       isOpen: true,
@@ -56,8 +55,15 @@ class Deployment {
     this.#target = this.promoted;
     this.#follower?.hold('failover');
     this.#follower?.move(address, 'promotion');
-    this.#onSwitch?.({ from: address, lossless, phases: { heldAt: 0 } });
+    this.#events.emit('switch', { from: address, lossless, phases: { heldAt: 0 } });
     await new Promise((resolve) => setImmediate(resolve));
+  }
+
+  /** The master returns with older data, and the client keeps its connection. */
+  restart(bytes: number | undefined): void {
+    const address = { host: 'old', port: 1 };
+    this.#target = this.promoted;
+    this.#events.emit('loss', { from: address, to: address, bytes });
   }
 
   #send(args: readonly string[]): Promise<unknown> {
@@ -132,3 +138,14 @@ test.each([
     expect(await deployment.store.get('a')).toBe(value);
   },
 );
+
+test.each([
+  [undefined, undefined],
+  [30, undefined],
+  [0, 'old value'],
+])('after a restart that lost %s bytes, a deleted key reads as %s', async (bytes, value) => {
+  const deployment = new Deployment();
+  await deployment.store.delete('a');
+  deployment.restart(bytes);
+  expect([await deployment.store.get('a'), deployment.promoted.get('cache::a')]).toEqual([value, value]);
+});

@@ -3,7 +3,7 @@ import type { Breaker } from './breaker/breaker.ts';
 
 /** The events that a store emits. */
 export interface StoreEvents {
-  /** An operation failed. Not emitted while the circuit breaker is open. */
+  /** An operation failed. Not emitted while the circuit breaker is open, except for an incomplete listing. */
   error: SwitchmasterError;
   /** The state of the circuit breaker changed. */
   state: Breaker['state'];

@@ -2,74 +2,62 @@ import { validate } from '@switchmaster/core/internal';
 import { BackendManager } from './backend-manager.ts';
 import type { Breaker } from './breaker/breaker.ts';
 import type { CacheClient } from './redis/client.ts';
+import { listEntries, listKeys } from './entries/listing.ts';
 import type { EntryReader } from './entries/reader.ts';
 import type { EntryWriter, Write } from './entries/writer.ts';
-import { parseNamespace } from './layout/keys.ts';
-import { layouts, type Layout } from './layout/layout.ts';
+import { KeySpace } from './key-space.ts';
+import { onOwner } from './keyv-owner.ts';
 import { assertNotWrappedByNest } from './keyv-version.ts';
-import { parseStoreOptions, type ParsedStoreOptions, type StoreOptions } from './options.ts';
+import { parseStoreOptions, type StoreOptions } from './options.ts';
 import { StoreEmitter, type StoreEvents } from './store-events.ts';
+import type { StoreEntry, StoreStats } from './store-types.ts';
 import { untilAborted } from './until-aborted.ts';
 
-/** Counters since the store was created, and its current state. */
-export interface StoreStats {
-  /** The state of the circuit breaker. */
-  readonly state: Breaker['state'];
-  readonly hits: number;
-  readonly misses: number;
-  /** Hits served from memory while Redis was unavailable. Included in `hits`. */
-  readonly stale: number;
-  /** Commands that timed out or were rejected. */
-  readonly failures: number;
-  /** Commands that were skipped because the circuit breaker was not closed. */
-  readonly bypassed: number;
-  /** Keys that still have to be deleted. They are misses until then. */
-  readonly journal: number;
-  /** Keys that were deleted by replaying the journal. */
-  readonly replayed: number;
-}
+const clientLoads = new WeakMap<SwitchmasterStore, Promise<unknown>>();
 
-/** One entry of {@link SwitchmasterStore.setMany}. */
-export interface StoreEntry {
-  readonly key: string;
-  readonly value: string;
-  /** In milliseconds, as in {@link SwitchmasterStore.set}. */
-  readonly ttl?: number | undefined;
+/** Resolves once the client library has loaded or failed to load. It does not wait for a connection. */
+export async function untilClientLoaded(store: SwitchmasterStore): Promise<void> {
+  await clientLoads.get(store)?.catch(() => {});
 }
 
 /**
- * The storage adapter behind `createStore()`. It works with Keyv 5 and 6. Cache operations never reject or hang: a
- * failed read is a miss, and a failed write resolves with `false`.
+ * The storage adapter behind `createStore()`. It works with Keyv 5 and 6. Cache operations never hang. Unless
+ * `throwOnErrors` is set, a failed read is a miss, and a failed write resolves with `false`.
  */
 export class SwitchmasterStore {
   /** Keyv 5 enables its iterator only for known dialects. */
   readonly opts: { dialect: string; [name: string]: unknown } = { dialect: 'redis' };
 
-  readonly #options: ParsedStoreOptions;
-  readonly #layout: Layout;
+  readonly #keySpace: KeySpace;
   readonly #backends: BackendManager;
   readonly #emitter = new StoreEmitter();
-  #namespace: string;
   #isUsedByKeyv6 = false;
   #hasReportedTtl = false;
 
   constructor(options: StoreOptions) {
-    this.#options = parseStoreOptions(options);
-    this.#namespace = this.#options.namespace;
-    this.#layout = layouts[this.#options.layout];
-    this.#backends = new BackendManager(this.#options, {
+    const parsed = parseStoreOptions(options);
+    let errorSettings: { readonly throwOnErrors: boolean } = parsed;
+    onOwner(this, (keyv) => {
+      // Otherwise Keyv would swallow the store's rejections.
+      if (parsed.throwOnErrors) keyv.throwOnErrors = true;
+      errorSettings = keyv;
+    });
+    this.#keySpace = new KeySpace(parsed, (options.namespace ?? options.layout) !== undefined);
+    this.#backends = new BackendManager(parsed, {
       state: (state) => this.#emitter.emit('state', state),
       error: (error) => this.#emitter.emit('error', error),
+      throwsOnErrors: () => errorSettings.throwOnErrors,
     });
+    clientLoads.set(this, this.#backends.first.connection.queue.connection);
   }
 
   /** The current namespace. Keyv sets it; `undefined` restores the namespace from the options. */
   get namespace(): string {
-    return this.#namespace;
+    return this.#keySpace.namespace;
   }
 
   set namespace(namespace: string | undefined) {
-    this.#namespace = namespace === undefined ? this.#options.namespace : parseNamespace(namespace);
+    this.#keySpace.namespace = namespace;
   }
 
   /**
@@ -85,6 +73,17 @@ export class SwitchmasterStore {
   /** The Redis client. If the store creates its own, this is `undefined` until the client library has loaded. */
   get client(): CacheClient | undefined {
     return this.#backends.first.client;
+  }
+
+  /**
+   * Resolves with the connected Redis client. Its commands bypass the namespace, the timeouts and the journal.
+   *
+   * @throws SwitchmasterError `TIMED_OUT` if the client does not connect within five seconds.
+   */
+  async getClient(): Promise<CacheClient> {
+    const client = await this.#backends.use().connectedClient();
+    this.#backends.keepAlive();
+    return client;
   }
 
   /**
@@ -146,7 +145,8 @@ export class SwitchmasterStore {
   }
 
   /**
-   * Resolves with whether the value was stored. If it was not, the previous value is invalidated.
+   * Resolves with whether the value was stored. If it was not, the previous value is invalidated, unless
+   * `throwOnErrors` is set.
    *
    * @param ttl In milliseconds. `undefined` or `Infinity` means no expiry; 0 or less deletes the key.
    */
@@ -183,29 +183,33 @@ export class SwitchmasterStore {
 
   /** Deletes all keys in the namespace. */
   async clear(): Promise<void> {
-    await this.#writer.clear(this.#prefix);
+    await this.deleteByPattern('*');
+  }
+
+  /**
+   * Deletes the keys of the namespace that match a Redis glob pattern, and empties the in-memory cache. It scans the whole
+   * database with `SCAN`. If Redis fails, it resolves with `false`, and the keys are misses until the journal has deleted them.
+   *
+   * @throws SwitchmasterError If Redis fails while 1,000 patterns are pending, even without `throwOnErrors`.
+   *
+   * @example
+   * await keyv.store.deleteByPattern('user:*');
+   */
+  async deleteByPattern(pattern: string): Promise<boolean> {
+    return await this.#writer.deleteRange(this.#keySpace.rangeOf(pattern));
   }
 
   /**
    * Lists the keys that match a Redis glob pattern, without the namespace and in no particular order. It scans the whole
    * database with `SCAN`. If Redis fails, the list is incomplete and an `error` event is emitted.
-   *
-   * @example
-   * await keyv.deleteMany(await keyv.store.keys('user:*'));
    */
   async keys(pattern: string = '*'): Promise<string[]> {
-    const prefix = this.#prefix;
-    const keys = new Set<string>();
-    for await (const names of this.#reader.names(prefix, pattern)) {
-      for (const name of names) keys.add(name.slice(prefix.length));
-    }
-    return [...keys];
+    return await listKeys(this.#backends.use(), this.#prefix, pattern);
   }
 
-  /** Iterates over the entries of a namespace. If Redis fails, the iteration ends early with an `error` event. */
-  async *iterator(namespace: string = this.#namespace): AsyncGenerator<[string, string], void> {
-    const prefix = this.#layout.prefixOf(parseNamespace(namespace));
-    for await (const [name, value] of this.#reader.list(prefix)) yield [name.slice(prefix.length), value];
+  /** Iterates over the entries of a namespace. If it may have skipped any, it ends with an `error` event. */
+  async *iterator(namespace: string = this.namespace): AsyncGenerator<[string, string], void> {
+    yield* listEntries(() => this.#backends.use(), this.#keySpace.prefixOf(namespace));
   }
 
   /**
@@ -237,7 +241,7 @@ export class SwitchmasterStore {
   }
 
   get #prefix(): string {
-    return this.#layout.prefixOf(this.#namespace);
+    return this.#keySpace.prefix;
   }
 
   #write(key: string, value: string, ttlMs: number = Infinity): Write {

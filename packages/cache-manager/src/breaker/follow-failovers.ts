@@ -21,10 +21,19 @@ export interface FailoverTarget {
 export function followFailovers(resolver: Resolver, target: FailoverTarget): () => void {
   const follower = new StoreFollower(target);
   const unfollow = resolver.follow(follower);
+  // A follower joins in a microtask. The resolver then repeats a hold for it, but not `prepare()`.
+  queueMicrotask(() => {
+    const { phase, candidate } = resolver.topology;
+    if (phase === 'following' && candidate) follower.prepare();
+  });
   const unlisten = resolver.on('switch', ({ from, lossless }) => {
     if (from && lossless === true) target.lossDetector.moveWasLossless();
   });
+  const unlistenLoss = resolver.on('loss', ({ from, to, bytes }) => {
+    if (bytes !== 0 && from.host === to.host && from.port === to.port) follower.masterRestarted();
+  });
   return () => {
+    unlistenLoss();
     unfollow();
     unlisten();
     follower.close();
@@ -69,6 +78,15 @@ class StoreFollower implements Follower {
     this.#target.dispatch('release');
     this.#resumeWrites();
     if (this.#target.isAvailable()) this.#target.queue.resumeTimeouts();
+  }
+
+  /** No move follows a restart, and a client behind a proxy may not have lost its connection. */
+  masterRestarted(): void {
+    this.#target.queue.masterChanged();
+    this.#target.lossDetector.masterMayHaveChanged('disconnect');
+    // Unlike `move`, these two do not end a hold.
+    this.#target.dispatch('lost');
+    this.#target.dispatch('ready');
   }
 
   close(): void {

@@ -8,15 +8,9 @@ import { asStoreError, isFromWorkingMaster, isPermanentServerError } from '../re
 import { Replayer, type ReplayResult } from '../journal/replayer.ts';
 import { LossDetector } from '../journal/loss-detector.ts';
 import { NotSentError } from '../redis/request.ts';
+import { Failure } from './failure.ts';
 import { followFailovers } from './follow-failovers.ts';
 import { PendingOperations } from './pending-operations.ts';
-
-/** Returned instead of a reply when the command was skipped, was rejected or timed out. */
-const failed: unique symbol = Symbol('failed');
-
-export function isReply(reply: unknown): boolean {
-  return reply !== failed;
-}
 
 export interface ProtectedConnectionOptions {
   readonly source: Connection | Promise<Connection>;
@@ -121,7 +115,7 @@ export class ProtectedConnection {
     return this.#phase === 'closed';
   }
 
-  /** Resolves with the reply or {@link failed}. Never rejects. */
+  /** Resolves with the reply or a {@link Failure}. Never rejects. */
   request(command: readonly string[], timeoutMs: number): Promise<unknown> {
     return this.requestFor(command, timeoutMs, (reply) => reply);
   }
@@ -133,7 +127,7 @@ export class ProtectedConnection {
       pending.end();
       return use(reply);
     };
-    if (this.#isBypassed(timeoutMs)) return Promise.resolve(this.#bypass()).then(finish);
+    if (this.#isBypassed(timeoutMs)) return Promise.resolve(this.#bypass(command)).then(finish);
     // Not `async`: a suspended function uses more memory, and 100,000 requests can be pending at once.
     return this.queue.request(command, timeoutMs).then(
       (reply) => {
@@ -150,7 +144,7 @@ export class ProtectedConnection {
 
   /** Pipelines the commands and returns one result for each, as {@link request} does. */
   async requestAll(commands: readonly (readonly string[])[], timeoutMs: number): Promise<readonly unknown[]> {
-    if (this.#isBypassed(timeoutMs)) return commands.map(() => this.#bypass());
+    if (this.#isBypassed(timeoutMs)) return commands.map((command) => this.#bypass(command));
     const pending = this.#pending.begin();
     try {
       const replies = await this.queue.requestAll(commands, timeoutMs);
@@ -193,6 +187,11 @@ export class ProtectedConnection {
     this.#schedule();
   }
 
+  /** Waits as a write would: for the end of a hold and of any replay in flight, or else until its timeout. */
+  async waitForFailover(): Promise<void> {
+    await this.queue.request(['PING'], this.#options.writeTimeoutMs).catch(() => {});
+  }
+
   /** Emits an error, unless the breaker is open and the outage has already been reported. */
   report(error: unknown, operation: string): void {
     if (this.isAvailable) this.#listener.error(asStoreError(error, operation));
@@ -226,8 +225,7 @@ export class ProtectedConnection {
   async #replayNow(): Promise<void> {
     this.#dispatch('late');
     await this.#recovery;
-    // The reply follows a hold, and any replay that is in flight.
-    await this.queue.request(['PING'], this.#options.writeTimeoutMs).catch(() => {});
+    await this.waitForFailover();
     if (this.#isWritable && (await this.#replayer.replay()) === 'done') await this.#replayer.clearRanges();
   }
 
@@ -235,9 +233,9 @@ export class ProtectedConnection {
     return !this.isAvailable && this.queue.hasNoReplyFor(timeoutMs);
   }
 
-  #bypass(): typeof failed {
+  #bypass([name = '']: readonly string[]): Failure {
     this.counts.bypassed++;
-    return failed;
+    return new Failure(name);
   }
 
   #succeeded(): void {
@@ -246,10 +244,10 @@ export class ProtectedConnection {
     this.#dispatch('success', now);
   }
 
-  #failed(error: unknown, command: readonly string[]): typeof failed {
+  #failed(error: unknown, command: readonly string[]): Failure {
     this.counts.failures++;
     this.#recordFailure(error, command);
-    return failed;
+    return new Failure(command[0] ?? '', error);
   }
 
   #recordFailure(error: unknown, [command = '']: readonly string[]): void {

@@ -1,10 +1,12 @@
 import type { ProtectedConnection } from '../breaker/protected-connection.ts';
+import type { ErrorReporter } from '../error-reporter.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { Memory } from '../memory.ts';
 
 export interface EntriesOptions {
   readonly connection: ProtectedConnection;
+  readonly errors: ErrorReporter;
   readonly journal: Journal;
   readonly layout: Layout;
   readonly memory: Memory | undefined;
@@ -13,7 +15,7 @@ export interface EntriesOptions {
   readonly clearTimeoutMs: number;
 }
 
-/** Runs all batches at once, and returns their results in order. */
+/** Runs all batches at once, and returns their results in order. If one rejects, it still waits for the others. */
 export async function inBatches<T, Result>(
   items: readonly T[],
   size: number,
@@ -21,5 +23,11 @@ export async function inBatches<T, Result>(
 ): Promise<Result[]> {
   const batches: Promise<Result[]>[] = [];
   for (let at = 0; at < items.length; at += size) batches.push(run(items.slice(at, at + size)));
+  await Promise.allSettled(batches);
   return (await Promise.all(batches)).flat();
+}
+
+/** A client can be configured to return buffers. */
+export function asString(reply: unknown): string | undefined {
+  return typeof reply === 'string' ? reply : Buffer.isBuffer(reply) ? reply.toString() : undefined;
 }

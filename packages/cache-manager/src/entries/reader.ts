@@ -1,8 +1,8 @@
-import { isReply } from '../breaker/protected-connection.ts';
+import { Failure } from '../breaker/failure.ts';
 import type { Memory, PendingRead } from '../memory.ts';
 import { lengthOf } from '../redis/request.ts';
-import { maxKeysPerCommand, scan } from '../redis/scan.ts';
-import { inBatches, type EntriesOptions } from './common.ts';
+import { maxKeysPerCommand } from '../redis/scan.ts';
+import { asString, inBatches, type EntriesOptions } from './common.ts';
 
 /**
  * Up to this many keys are read with one `GET` each. Each reply postpones the timeout, so large values are less likely
@@ -11,6 +11,9 @@ import { inBatches, type EntriesOptions } from './common.ts';
 const maxSingleGets = 100;
 /** The number of characters that one `MGET` should return at most. */
 const maxReplyLength = 2 * 1024 * 1024;
+
+/** A value, `undefined` for an absent key, or the reason why the key could not be read. */
+type ReadResult = string | undefined | Failure;
 
 /**
  * Reads entries from the in-memory cache and Redis, except those that the journal has invalidated. `read()` avoids
@@ -37,56 +40,33 @@ export class EntryReader {
     return connection.track(() => reply.then((stored) => this.#unpack(name, stored)).then(serve));
   }
 
-  async readMany(names: readonly string[]): Promise<(string | undefined)[]> {
+  /** @param onFailure Called for each key that is a miss only because its read failed. */
+  async readMany(
+    names: readonly string[],
+    onFailure?: (failure: Failure) => void,
+  ): Promise<(string | undefined)[]> {
     const { connection, journal } = this.#options;
-    const found = names.map((name) => this.#fromMemory(name));
+    const found: ReadResult[] = names.map((name) => this.#fromMemory(name));
     const missing: number[] = [];
     for (const [at, name] of names.entries()) {
       if (found[at] === undefined && !journal.isInvalid(name)) missing.push(at);
     }
     const values = await connection.track(() => this.#readAll(missing.map((at) => names[at] ?? '')));
     for (const [i, at] of missing.entries()) found[at] = values[i];
-    return names.map((name, at) => this.#serve(name, found[at]));
+    return names.map((name, at) => this.#serve(name, found[at], onFailure));
   }
 
   async exists(name: string): Promise<boolean> {
-    const { connection, journal, readTimeoutMs } = this.#options;
+    const { connection, errors, journal, readTimeoutMs } = this.#options;
     if (journal.isInvalid(name)) return false;
-    if (!connection.isAvailable && this.#isInMemory(name)) return true;
+    if (this.#isInMemory(name)) return true;
     const reply = await connection.request(['EXISTS', name], readTimeoutMs);
-    return isReply(reply)
-      ? Number(reply) > 0 && !journal.isInvalid(name)
-      : !connection.isAvailable && this.#isInMemory(name);
-  }
-
-  async *list(prefix: string): AsyncGenerator<[string, string], void> {
-    for await (const names of this.names(prefix)) {
-      const values = await this.readMany(names);
-      for (const [at, name] of names.entries()) {
-        const value = values[at];
-        if (value !== undefined) yield [name, value];
-      }
-    }
-  }
-
-  /** Yields the keys that match `prefix` followed by `glob`, a page at a time. An error is reported and ends the scan. */
-  async *names(prefix: string, glob?: string): AsyncGenerator<readonly string[], void> {
-    const { connection, journal, layout, readTimeoutMs } = this.#options;
-    try {
-      for await (const names of scan(
-        prefix,
-        { layout, queue: connection.queue, timeoutMs: readTimeoutMs },
-        glob,
-      )) {
-        yield names.filter((name) => !journal.isInvalid(name));
-      }
-    } catch (error) {
-      connection.report(error, 'SCAN');
-    }
+    errors.throwIfEnabled(reply);
+    return reply instanceof Failure ? this.#isInMemory(name) : Number(reply) > 0 && !journal.isInvalid(name);
   }
 
   /** Takes at most two round trips. The values of the first determine the batch size of the second. */
-  async #readAll(names: readonly string[]): Promise<(string | undefined)[]> {
+  async #readAll(names: readonly string[]): Promise<ReadResult[]> {
     if (names.length === 0) return [];
     const first = await this.#readBatch(names.slice(0, maxSingleGets));
     const fitting = Math.ceil((maxReplyLength * first.length) / Math.max(1, lengthOf(first)));
@@ -97,7 +77,7 @@ export class EntryReader {
     ];
   }
 
-  async #readBatch(names: readonly string[]): Promise<(string | undefined)[]> {
+  async #readBatch(names: readonly string[]): Promise<ReadResult[]> {
     const { layout, memory } = this.#options;
     const pendingReads = names.map((name) => memory?.beginRead(name));
     let replies = await this.#fetch(names);
@@ -116,7 +96,7 @@ export class EntryReader {
       );
     }
     const reply = await connection.request(['MGET', ...names], readTimeoutMs);
-    return isReply(reply) ? (reply as unknown[]) : names.map(() => reply);
+    return reply instanceof Failure ? names.map(() => reply) : (reply as unknown[]);
   }
 
   /**
@@ -128,7 +108,7 @@ export class EntryReader {
     const stored = asString(reply);
     if (stored === undefined) return reply;
     const pttl = await connection.request(['PTTL', name], readTimeoutMs);
-    if (!isReply(pttl)) return pttl;
+    if (pttl instanceof Failure) return pttl;
     const ttlMs = Number(pttl);
     // -1: no expiry. -2: the key expired after the GET.
     if (ttlMs < -1) return undefined;
@@ -136,18 +116,21 @@ export class EntryReader {
   }
 
   /** Returns the value in a reply, or `undefined` if the journal has invalidated the key. */
-  #acceptReply(name: string, reply: unknown, pendingRead: PendingRead | undefined): string | undefined {
+  #acceptReply(name: string, reply: unknown, pendingRead: PendingRead | undefined): ReadResult {
     const { journal, memory } = this.#options;
     const value = asString(reply);
     // A delete of this key may have failed while the read was in flight.
-    const isValid = isReply(reply) && !journal.isInvalid(name);
+    const isValid = !(reply instanceof Failure) && !journal.isInvalid(name);
     if (pendingRead && isValid) memory?.completeRead(pendingRead, value, performance.now());
     else if (pendingRead) memory?.cancelRead(pendingRead);
+    if (reply instanceof Failure) return reply;
     return isValid ? value : undefined;
   }
 
-  #serve(name: string, value: string | undefined): string | undefined {
-    const served = value ?? this.#stale(name);
+  #serve(name: string, result: ReadResult, onFailure?: (failure: Failure) => void): string | undefined {
+    this.#options.errors.throwIfEnabled(result);
+    const served = typeof result === 'string' ? result : this.#stale(name);
+    if (served === undefined && result instanceof Failure) onFailure?.(result);
     this.counts[served === undefined ? 'misses' : 'hits']++;
     return served;
   }
@@ -156,18 +139,23 @@ export class EntryReader {
     return this.#options.connection.isDisconnected ? undefined : this.#options.memory;
   }
 
+  /** With `throwOnErrors`, the application wants an error instead of a value that may be outdated. */
+  get #staleMemory(): Memory | undefined {
+    const { connection, errors } = this.#options;
+    return connection.isAvailable || errors.throwsOnErrors ? undefined : this.#memory;
+  }
+
   #fromMemory(name: string): string | undefined {
     return this.#memory?.fresh(name, performance.now()) ?? this.#stale(name);
   }
 
   #isInMemory(name: string): boolean {
-    const value = this.#memory?.stale(name, performance.now());
+    const value = this.#staleMemory?.stale(name, performance.now());
     return value !== undefined && !hasExpired(value);
   }
 
   #stale(name: string): string | undefined {
-    if (this.#options.connection.isAvailable) return undefined;
-    const value = this.#memory?.stale(name, performance.now());
+    const value = this.#staleMemory?.stale(name, performance.now());
     if (value !== undefined) this.counts.stale++;
     return value;
   }
@@ -177,9 +165,4 @@ export class EntryReader {
 function hasExpired(text: string): boolean {
   const [, expires] = /"expires":(\d+)\}$/.exec(text) ?? [];
   return expires !== undefined && Number(expires) < Date.now();
-}
-
-/** A client can be configured to return buffers. */
-function asString(reply: unknown): string | undefined {
-  return typeof reply === 'string' ? reply : Buffer.isBuffer(reply) ? reply.toString() : undefined;
 }

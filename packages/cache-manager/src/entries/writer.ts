@@ -1,7 +1,11 @@
-import { isReply } from '../breaker/protected-connection.ts';
-import { isTagState } from '../layout/cacheable-tags.ts';
-import { clear, maxKeysPerCommand } from '../redis/scan.ts';
+import { SwitchmasterError } from '@switchmaster/core';
+import { Failure } from '../breaker/failure.ts';
+import { maxPendingPatterns } from '../journal/journal.ts';
+import type { StaleRange } from '../journal/stale-range.ts';
+import { isTagCounter, isTagState } from '../layout/cacheable-tags.ts';
+import { deleteRanges, maxKeysPerCommand } from '../redis/scan.ts';
 import { inBatches, type EntriesOptions } from './common.ts';
+import { TagCounters } from './tag-counters.ts';
 
 /** A serialized value and its TTL in milliseconds, if any. */
 export interface Write {
@@ -18,23 +22,31 @@ export interface Write {
  */
 export class EntryWriter {
   readonly #options: EntriesOptions;
+  readonly #tagCounters: TagCounters;
 
   constructor(options: EntriesOptions) {
     this.#options = options;
+    this.#tagCounters = new TagCounters(options);
   }
 
-  /** Resolves with `true` if the value was stored. Otherwise the previous value is invalidated. */
+  /** Resolves with `true` if the value was stored. */
   write(write: Write): Promise<boolean> {
     const { journal, memory, connection, writeTimeoutMs } = this.#options;
     memory?.written(write.name, write.value, performance.now());
     const { mark } = journal;
-    return connection.requestFor(this.#toSet(write), writeTimeoutMs, (reply) =>
-      this.#recordWrite(write, mark, reply),
-    );
+    const finish = (reply: unknown): boolean => {
+      const isStored = this.#recordWrite(write, mark, reply);
+      this.#options.errors.throwIfEnabled(reply);
+      return isStored;
+    };
+    if (isTagCounter(write.name)) return connection.track(() => this.#raiseCounter(write).then(finish));
+    return connection.requestFor(this.#toSet(write), writeTimeoutMs, finish);
   }
 
   async writeMany(writes: readonly Write[]): Promise<boolean[]> {
-    const { journal, memory, connection, writeTimeoutMs } = this.#options;
+    if (writes.some(({ name }) => isTagCounter(name)))
+      return await Promise.all(writes.map((write) => this.write(write)));
+    const { journal, memory, connection, errors, writeTimeoutMs } = this.#options;
     const now = performance.now();
     for (const { name, value } of writes) memory?.written(name, value, now);
     const { mark } = journal;
@@ -43,7 +55,9 @@ export class EntryWriter {
         batch.map((write) => this.#toSet(write)),
         writeTimeoutMs,
       );
-      return batch.map((write, at) => this.#recordWrite(write, mark, replies[at]));
+      const results = batch.map((write, at) => this.#recordWrite(write, mark, replies[at]));
+      for (const reply of replies) errors.throwIfEnabled(reply);
+      return results;
     };
     return await connection.track(() => inBatches(writes, maxKeysPerCommand, writeBatch));
   }
@@ -69,26 +83,43 @@ export class EntryWriter {
     return counts.reduce((sum, count) => sum + count, 0);
   }
 
-  async clear(prefix: string): Promise<void> {
-    const { memory, connection } = this.#options;
+  /** Resolves with `true` if the keys were deleted, and with `false` if the journal will delete them. */
+  async deleteRange(range: StaleRange): Promise<boolean> {
+    const { memory, connection, errors, journal } = this.#options;
     memory?.clear();
-    await connection.track(() => this.#clear(prefix));
-    // A read during the scan can return a value that the scan deletes later.
-    memory?.clear();
+    return await connection.track(async () => {
+      const failure = await this.#scanAndDelete(range);
+      // A read during the scan can return a value that the scan deletes later.
+      memory?.clear();
+      if (!failure) return true;
+      if (!journal.clearFailed(range)) throw tooManyPatternsError(failure.toError());
+      void connection.flush();
+      errors.throwIfEnabled(failure);
+      return false;
+    });
   }
 
-  async #clear(prefix: string): Promise<void> {
-    const { journal, connection, clearTimeoutMs } = this.#options;
-    if (!connection.isAvailable) return journal.clearFailed(prefix);
+  async #scanAndDelete(range: StaleRange): Promise<Failure | undefined> {
+    const { journal, connection, layout, clearTimeoutMs } = this.#options;
+    const operation = range.glob === '*' ? 'clear()' : 'deleteByPattern()';
+    if (!connection.isAvailable) await connection.waitForFailover();
+    if (!connection.isAvailable) return new Failure(operation);
     const { mark } = journal;
     try {
-      await clear({ prefix }, { ...this.#options, queue: connection.queue, timeoutMs: clearTimeoutMs });
-      journal.cleared({ prefix }, performance.now(), mark);
+      await deleteRanges([range], { layout, queue: connection.queue, timeoutMs: clearTimeoutMs });
+      journal.cleared(range, performance.now(), mark);
+      return undefined;
     } catch (error) {
-      connection.report(error, 'clear()');
-      journal.clearFailed(prefix);
-      void connection.flush();
+      connection.report(error, operation);
+      return new Failure(operation, error);
     }
+  }
+
+  async #raiseCounter(write: Write): Promise<unknown> {
+    const reply = await this.#tagCounters.raise(this.#toSet(write));
+    // Redis may have stored a higher version.
+    if (!(reply instanceof Failure)) this.#options.memory?.deleted(write.name);
+    return reply;
   }
 
   #toSet({ name, value, ttlMs }: Write): string[] {
@@ -101,15 +132,16 @@ export class EntryWriter {
    * write's start.
    */
   #recordWrite({ name, prefix, value }: Write, mark: number, reply: unknown): boolean {
-    const { journal, connection, memory } = this.#options;
-    if (isReply(reply)) {
+    const { journal, connection, errors, memory } = this.#options;
+    if (!(reply instanceof Failure)) {
       journal.written(name, mark);
       return true;
     }
-    if (!isTagState(name)) journal.invalidate(name, prefix);
+    // With `throwOnErrors`, the caller learns of the failure, and would take a deleted entry for one that never existed.
+    if (!isTagState(name) && !errors.throwsOnErrors) journal.invalidate(name, prefix);
     void connection.flush();
     // Memory serves a value that Redis lacks only during an outage.
-    if (connection.isAvailable) memory?.deleted(name);
+    if (connection.isAvailable || errors.throwsOnErrors) memory?.deleted(name);
     else memory?.keepOnly(name, value);
     return false;
   }
@@ -122,8 +154,8 @@ export class EntryWriter {
   }
 
   #recordUnlink(names: readonly string[], prefix: string, reply: unknown): number {
-    const { journal, connection, memory } = this.#options;
-    if (isReply(reply)) {
+    const { journal, connection, errors, memory } = this.#options;
+    if (!(reply instanceof Failure)) {
       journal.deleted(names, performance.now());
       return Number(reply);
     }
@@ -133,6 +165,12 @@ export class EntryWriter {
       memory?.deleted(name);
     }
     void connection.flush();
+    errors.throwIfEnabled(reply);
     return 0;
   }
+}
+
+function tooManyPatternsError(cause: SwitchmasterError): SwitchmasterError {
+  const message = `deleteByPattern() failed and will not be retried, because ${maxPendingPatterns} patterns are already pending. Call it again when Redis is available, or call clear().`;
+  return new SwitchmasterError(cause.code, message, { cause });
 }

@@ -18,6 +18,11 @@ it.each([
   expect(provenDeletes(checkpoints, { id, offset: 1000, previous })).toBe(expected);
 });
 
+it('proves nothing with a checkpoint that was taken after an unnoticed restart', () => {
+  const position = { id: 'new', offset: 1, previous: none };
+  expect(provenDeletes([...checkpoints, { position, deletes: 2, at: 2 }], position)).toBe(0);
+});
+
 it('proves nothing without a checkpoint', () => {
   expect(provenDeletes([], { id: 'old', offset: 1, previous: none })).toBe(0);
 });

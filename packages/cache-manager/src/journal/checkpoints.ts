@@ -26,8 +26,9 @@ export function parsePosition(info: string): Position | 'replica' | undefined {
 
 /** The number of the last delete that a master at `position` provably has. `checkpoints` are in order, oldest first. */
 export function provenDeletes(checkpoints: readonly Checkpoint[], { id, previous }: Position): number {
-  // Every promotion and restart changes the ID, so the client has only reconnected.
-  if (checkpoints.at(-1)?.position.id === id) return Infinity;
+  // Every promotion and restart changes the ID, so the client has only reconnected. The oldest checkpoint decides,
+  // because a poll can reach a restarted master before the store learns of the restart.
+  if (checkpoints[0]?.position.id === id) return Infinity;
   const reached = checkpoints.findLast(
     ({ position }) => position.id === previous.id && position.offset <= previous.offset,
   );

@@ -51,7 +51,7 @@ describe('Journal', () => {
     const journal = new Journal(settings);
     const { mark } = journal;
     journal.invalidate('n::a', 'n::');
-    journal.clearFailed('m::');
+    journal.clearFailed({ prefix: 'm::' });
     journal.written('n::a', mark);
     journal.cleared({ prefix: 'm::' }, 0, mark);
     expect([journal.isInvalid('n::a'), journal.isInvalid('m::a')]).toEqual([true, true]);
@@ -138,9 +138,9 @@ describe('Journal', () => {
 
   it.each(['before', 'after'])('a failed clear() %s an overflow invalidates the whole namespace', (when) => {
     const journal = new Journal(settings);
-    if (when === 'before') journal.clearFailed('n::');
+    if (when === 'before') journal.clearFailed({ prefix: 'n::' });
     for (const key of 'abcd') journal.invalidate(`n::${key}`, 'n::');
-    if (when === 'after') journal.clearFailed('n::');
+    if (when === 'after') journal.clearFailed({ prefix: 'n::' });
     expect(journal.isInvalid('n::z')).toBe(true);
   });
 

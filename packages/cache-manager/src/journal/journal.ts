@@ -1,6 +1,6 @@
-import { isTagState } from '../layout/cacheable-tags.ts';
 import { KeyFilter } from './key-filter.ts';
 import { RecentDeletes, type Delete } from './recent-deletes.ts';
+import { idOf, matcherOf, rangeOf, type StaleRange } from './stale-range.ts';
 
 export interface JournalSettings {
   /** The maximum number of stale keys, and of recent deletes, to remember by name. */
@@ -9,24 +9,29 @@ export interface JournalSettings {
   readonly windowMs: number;
 }
 
-/** Stale keys that must be found with `SCAN`: those under `prefix` that match `filter`, or all if there is none. */
-export interface StaleRange {
-  readonly prefix: string;
-  readonly filter?: KeyFilter | undefined;
+interface PendingRange extends StaleRange {
+  readonly includes: (key: string) => boolean;
+  /** The sequence number of its failure. */
+  readonly failure: number;
 }
 
+/** Every read is compared with every pending pattern. */
+export const maxPendingPatterns = 1000;
+
 /**
- * Tracks the keys that must be deleted before they can be read again: those of failed deletes and writes, and namespaces
- * whose `clear()` failed. Memory is bounded: beyond `maxKeys`, keys move into a {@link KeyFilter}.
+ * Tracks the keys that must be deleted before they can be read again: those of failed deletes and writes, and the
+ * ranges whose deletion failed. Memory is bounded: beyond `maxKeys`, keys move into a {@link KeyFilter}.
  */
 export class Journal {
   readonly #settings: JournalSettings;
   /** Maps a key to the sequence number of its failure. */
   readonly #keys = new Map<string, number>();
-  readonly #ranges = new Map<string, StaleRange & { readonly failure: number }>();
+  readonly #ranges = new Map<string, PendingRange>();
   readonly #replaying = new Set<string>();
   readonly #recentDeletes: RecentDeletes;
   readonly #recentClears: RecentDeletes;
+  /** Separate from `#recentClears`, so that many patterns cannot evict a `clear()`. */
+  readonly #recentPatterns: RecentDeletes;
   #recentFilters: (StaleRange & Delete)[] = [];
   #lastDelete: Delete = { at: -Infinity, number: 0 };
   #onDelete: () => void = () => {};
@@ -35,6 +40,7 @@ export class Journal {
   constructor(settings: JournalSettings) {
     this.#settings = settings;
     this.#recentDeletes = new RecentDeletes(settings.maxKeys);
+    this.#recentPatterns = new RecentDeletes(maxPendingPatterns);
     this.#recentClears = new RecentDeletes(settings.maxKeys);
   }
 
@@ -78,7 +84,7 @@ export class Journal {
   isInvalid(key: string): boolean {
     if (this.size === 0) return false;
     if (this.#keys.has(key) || this.#replaying.has(key)) return true;
-    for (const range of this.#ranges.values()) if (isInRange(key, range)) return true;
+    for (const range of this.#ranges.values()) if (range.includes(key)) return true;
     return false;
   }
 
@@ -86,14 +92,18 @@ export class Journal {
   invalidate(key: string, prefix: string): void {
     this.#keys.set(key, ++this.#failures);
     if (this.#keys.size <= this.#settings.maxKeys) return;
-    const filter = this.#ranges.get(prefix)?.filter ?? new KeyFilter();
+    const filter = this.#ranges.get(idOf({ prefix }))?.filter ?? new KeyFilter();
     for (const name of this.#takeWithin(prefix)) filter.add(name);
     this.#addRange({ prefix, filter });
   }
 
-  clearFailed(prefix: string): void {
-    this.#takeWithin(prefix);
-    this.#addRange({ prefix });
+  /** Records that the deletion of a range failed. Returns `false` if there is no capacity for another pattern. */
+  clearFailed(range: StaleRange): boolean {
+    const { prefix, glob = '*' } = range;
+    if (glob === '*') this.#takeWithin(prefix);
+    else if (this.#ranges.size >= maxPendingPatterns && !this.#ranges.has(idOf(range))) return false;
+    this.#addRange(range);
+    return true;
   }
 
   /** Records the success of a write that started at `mark`. */
@@ -112,10 +122,12 @@ export class Journal {
   }
 
   /** Records that a range was deleted by a scan that started at `mark`. */
-  cleared({ prefix, filter }: StaleRange, now: number, mark: number): void {
-    if ((this.#ranges.get(prefix)?.failure ?? 0) <= mark) this.#ranges.delete(prefix);
+  cleared(range: StaleRange, now: number, mark: number): void {
+    const { prefix, filter } = range;
+    const id = idOf(range);
+    if ((this.#ranges.get(id)?.failure ?? 0) <= mark) this.#ranges.delete(id);
     const entry = this.#nextDelete(now);
-    if (!filter) return this.#recentClears.add(prefix, entry);
+    if (!filter) return (id === idOf({ prefix }) ? this.#recentClears : this.#recentPatterns).add(id, entry);
     this.#recentFilters = this.#recentFilters.filter((scan) => this.isRecent(scan, now));
     this.#recentFilters.push({ prefix, filter, ...entry });
   }
@@ -127,7 +139,8 @@ export class Journal {
   requeueRecentDeletes(lastReplyAt: number, proven: number): void {
     const mayBeLost = (entry: Delete): boolean => entry.number > proven && this.isRecent(entry, lastReplyAt);
     for (const key of this.#recentDeletes.take(mayBeLost)) this.#keys.set(key, ++this.#failures);
-    for (const prefix of this.#recentClears.take(mayBeLost)) this.#addRange({ prefix });
+    for (const recent of [this.#recentClears, this.#recentPatterns])
+      for (const id of recent.take(mayBeLost)) this.#addRange(rangeOf(id));
     for (const range of this.#recentFilters.filter(mayBeLost)) this.#addRange(range);
     this.#recentFilters = this.#recentFilters.filter((scan) => !mayBeLost(scan));
   }
@@ -186,15 +199,12 @@ export class Journal {
     return keys;
   }
 
-  /** Merges the range with an earlier one of the same prefix. */
-  #addRange({ prefix, filter }: StaleRange): void {
-    const merged = this.#ranges.has(prefix) ? filter && this.#ranges.get(prefix)?.filter : filter;
+  /** Merges the range with an earlier one of the same ID. */
+  #addRange({ prefix, glob, filter }: StaleRange): void {
+    const id = idOf({ prefix, glob });
+    const merged = this.#ranges.has(id) ? filter && this.#ranges.get(id)?.filter : filter;
     if (filter && merged !== filter) merged?.addAll(filter);
-    this.#ranges.set(prefix, { prefix, filter: merged, failure: ++this.#failures });
+    const range = { prefix, glob, filter: merged };
+    this.#ranges.set(id, { ...range, includes: matcherOf(range), failure: ++this.#failures });
   }
-}
-
-/** A filter also matches a few keys that were never added. That must not cost the state of a tag. */
-export function isInRange(key: string, { prefix, filter }: StaleRange): boolean {
-  return key.startsWith(prefix) && (!filter || (filter.matches(key) && !isTagState(key)));
 }

@@ -14,7 +14,13 @@ it('a replay ends although further writes fail during each round trip', async ()
     return 0;
   };
   const queue = { request } as unknown as RequestQueue;
-  const replayer = new Replayer({ queue, journal, layout: layouts.keyv, timeoutMs: 500, onRejected() {} });
+  const replayer = new Replayer({
+    queue,
+    journal,
+    layout: layouts.keyv('::'),
+    timeoutMs: 500,
+    onRejected() {},
+  });
   expect([await replayer.replay(), requests, replayer.count]).toEqual(['done', 3, 1200]);
   expect(journal.isInvalid('n::later:1')).toBe(true);
 });

@@ -2,7 +2,7 @@ import { SwitchmasterError } from '@switchmaster/core';
 import type { Journal } from './journal.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
 import { isForbidden, isFromWorkingMaster } from '../redis/server-errors.ts';
-import { clear, maxKeysPerCommand, type ScanOptions } from '../redis/scan.ts';
+import { deleteRanges, maxKeysPerCommand, type ScanOptions } from '../redis/scan.ts';
 
 /**
  * If the journal is empty, recovery deletes this dummy key, because only a successful write proves that the
@@ -87,13 +87,12 @@ export class Replayer {
     const { journal } = this.#options;
     try {
       const { mark } = journal;
-      for (const range of journal.ranges()) {
-        await clear(range, this.#options);
-        journal.cleared(range, performance.now(), mark);
-        this.#count++;
-      }
+      const ranges = journal.ranges();
+      await deleteRanges(ranges, this.#options);
+      for (const range of ranges) journal.cleared(range, performance.now(), mark);
+      this.#count += ranges.length;
     } catch {
-      // The range stays in the journal, so the next replay retries it.
+      // The ranges stay in the journal, so the next replay retries them.
     }
   }
 }

@@ -5,3 +5,14 @@
 export function isTagState(key: string): boolean {
   return key.includes('--cacheable--tags--:');
 }
+
+/** Whether a key holds the version counter of a tag. */
+export function isTagCounter(key: string): boolean {
+  return isTagState(key) && /--cacheable--tags--:(?:(?!:key:).)*:tag:/s.test(key);
+}
+
+/** The version in a stored counter, which is a Keyv entry or plain JSON. Returns `undefined` for any other format. */
+export function versionOf(stored: string): number | undefined {
+  const [, digits] = /^(?:\{"value":)?(\d+)(?:[,}]|$)/.exec(stored) ?? [];
+  return digits === undefined ? undefined : Number(digits);
+}

@@ -1,18 +1,19 @@
 import { validate } from '@switchmaster/core/internal';
 
-const separator = '::';
+export const defaultSeparator = '::';
 
 /** The key prefix of a namespace. It matches `@keyv/redis`, so an existing cache stays usable. */
-export function prefixOf(namespace: string): string {
+export function prefixOf(namespace: string, separator: string = defaultSeparator): string {
   return `${namespace}${separator}`;
 }
 
 /**
- * Rejects a namespace that contains the separator: its keys would overlap with another namespace, and `clear()` would
- * delete both.
+ * Rejects a namespace that contains `::`: its keys would overlap with another namespace, and `clear()` would
+ * delete both. With another separator, the application's existing namespace is accepted as it is.
  */
-export function parseNamespace(namespace: unknown): string {
-  const isValid = typeof namespace === 'string' && namespace !== '' && !namespace.includes(separator);
+export function parseNamespace(namespace: unknown, separator: string = defaultSeparator): string {
+  if (separator !== defaultSeparator && typeof namespace === 'string' && namespace !== '') return namespace;
+  const isValid = typeof namespace === 'string' && namespace !== '' && !namespace.includes(defaultSeparator);
   if (isValid && !namespace.endsWith(':')) return namespace;
   throw validate.invalid(
     'namespace',

@@ -1,6 +1,6 @@
 import { prefixOf } from './keys.ts';
 import { readEntry, writeEntry } from './keyv-entry.ts';
-import { revive } from './telejson.ts';
+import { escapeMarkers, mayHaveMarkers, revive } from './telejson.ts';
 
 /** How keys and values are stored in Redis. The rest of the store sees only serialized Keyv entries. */
 export interface Layout {
@@ -18,20 +18,22 @@ export interface Layout {
 /** The values of the `layout` option. */
 export type LayoutName = 'keyv' | 'no-namespace' | 'json';
 
-export const layouts: Readonly<Record<LayoutName, Layout>> = {
-  keyv: { prefixOf, owns: () => true },
-  'no-namespace': { prefixOf: () => '', owns: (key) => !key.includes(prefixOf('')) },
-  json: { prefixOf: () => '', owns: () => true, values: { pack, unpack } },
+/** Creates each layout for a `keyPrefixSeparator`. */
+export const layouts: Readonly<Record<LayoutName, (separator: string) => Layout>> = {
+  keyv: (separator) => ({ prefixOf: (namespace) => prefixOf(namespace, separator), owns: () => true }),
+  'no-namespace': (separator) => ({ prefixOf: () => '', owns: (key) => !key.includes(separator) }),
+  json: () => ({ prefixOf: () => '', owns: () => true, values: { pack, unpack } }),
 };
 
 function pack(text: string): string {
   const entry = readEntry(text) as { readonly value?: unknown } | undefined;
-  return JSON.stringify(entry?.value ?? null);
+  return escapeMarkers(JSON.stringify(entry?.value ?? null));
 }
 
 function unpack(stored: string, expires: number | undefined): string | undefined {
   try {
-    return writeEntry(revive(JSON.parse(stored)), expires);
+    const value: unknown = JSON.parse(stored);
+    return writeEntry(mayHaveMarkers(stored) ? revive(value) : value, expires);
   } catch {
     return undefined;
   }

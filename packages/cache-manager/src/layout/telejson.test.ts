@@ -11,8 +11,8 @@ it.each<[string, string, unknown]>([
   ['an instance of a class', '{"id":1,"_constructor-name_":"User"}', { id: 1 }],
   [
     'a shared reference',
-    String.raw`{"a":{"b":{"x":"_date_now"}},"c":"_duplicate_[\"v\",\"a\",\"b\"]"}`,
-    { a: { b: { x: 'now' } }, c: { x: 'now' } },
+    String.raw`{"a":{"b":{"x":"_bigint_7"}},"c":"_duplicate_[\"v\",\"a\",\"b\"]"}`,
+    { a: { b: { x: '7' } }, c: { x: '7' } },
   ],
   ['a shared reference in an array', String.raw`[{"x":1},"_duplicate_[\"v\",\"0\"]"]`, [{ x: 1 }, { x: 1 }]],
 ])('%s', (_, stored, expected) => {
@@ -21,4 +21,16 @@ it.each<[string, string, unknown]>([
 
 it('throws on a circular reference', () => {
   expect(() => revive(JSON.parse(String.raw`{"self":"_duplicate_[\"v\"]"}`))).toThrow(RangeError);
+});
+
+it.each([
+  '_date_desc',
+  '_bigint_id',
+  '_duplicate_name',
+  '_undefined_x',
+  '_function_call',
+  '_regexp_a',
+  '_NaN_s',
+])('keeps the string %s', (text) => {
+  expect(revive(text)).toBe(text);
 });

@@ -1,7 +1,33 @@
-/** telejson's prefixes for values that JSON cannot represent. */
-const marker =
-  /^_(date|duplicate|undefined|function|symbol|gsymbol|NaN|Infinity|-Infinity|bigint|regexp)_(.*)$/s;
+/**
+ * telejson writes a value that JSON cannot represent as `_kind_payload`, and does not escape ordinary strings that begin
+ * alike. So a string counts as a marker only if it has the payload of its kind.
+ */
+const payloads: Readonly<Record<string, RegExp>> = {
+  date: /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{3})?Z$/,
+  bigint: /^-?\d+$/,
+  duplicate: /^\[(?:"v".*)?\]$/s,
+  function: /\|/,
+  regexp: /^[a-z]*\|/,
+  undefined: /^$/,
+  NaN: /^$/,
+  Infinity: /^$/,
+  '-Infinity': /^$/,
+  symbol: /^/,
+  gsymbol: /^/,
+};
+const kinds = Object.keys(payloads).join('|');
+const marker = new RegExp(`^_(${kinds})_(.*)$`, 's');
+const markerInJson = new RegExp(`"_(?=(?:${kinds}|constructor-name)_)`, 'g');
 const className = '_constructor-name_';
+
+export function mayHaveMarkers(json: string): boolean {
+  return json.search(markerInJson) !== -1;
+}
+
+/** Returns equivalent JSON for which {@link mayHaveMarkers} is false, so that the store reads its own strings unchanged. */
+export function escapeMarkers(json: string): string {
+  return json.replaceAll(markerInJson, '"\\u005f');
+}
 
 /**
  * Converts a value written by telejson, which `cache-manager-ioredis-yet` uses, to plain JSON: dates become strings and
@@ -21,9 +47,8 @@ function visit(value: unknown, root: object): unknown {
 
 function visitString(text: string, root: object): unknown {
   const [, kind, rest = ''] = marker.exec(text) ?? [];
+  if (kind === undefined || !payloads[kind]?.test(rest)) return text;
   switch (kind) {
-    case undefined:
-      return text;
     case 'date':
     case 'bigint':
       return rest;

@@ -25,5 +25,6 @@ export class HeldWrites {
 }
 
 function keysOf(command: Command): readonly string[] {
+  if (command[0] === 'EVAL') return command.slice(3, 4);
   return command.slice(1, command[0] === 'SET' ? 2 : undefined);
 }

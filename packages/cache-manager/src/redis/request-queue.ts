@@ -34,7 +34,7 @@ interface ConnectionLoad {
  */
 export class RequestQueue {
   readonly #listener: RequestQueueListener;
-  readonly #connection: Promise<Connection>;
+  readonly connection: Promise<Connection>;
   readonly #clock: WaitClock;
   readonly #minTimeoutMs: number;
   readonly #inFlight = new SwapRemoveSet<Request>();
@@ -62,7 +62,7 @@ export class RequestQueue {
     this.#listener = listener;
     this.#minTimeoutMs = minTimeoutMs;
     this.#clock = new WaitClock(minTimeoutMs, () => this.#expire());
-    this.#connection = Promise.resolve(source);
+    this.connection = Promise.resolve(source);
     if ('then' in source) source.then((connection) => this.#use(connection)).catch(() => {});
     else this.#use(source);
   }
@@ -139,7 +139,7 @@ export class RequestQueue {
 
   /** Resolves once the client is connected. */
   async ready(): Promise<void> {
-    const connection = await this.#connection;
+    const connection = await this.connection;
     if (!connection.isReady) await this.#ready.promise;
   }
 
@@ -152,7 +152,7 @@ export class RequestQueue {
 
   /** Destroys the client, as soon as it exists. */
   destroy(): void {
-    this.#connection.then((connection) => connection.destroy()).catch(() => {});
+    this.connection.then((connection) => connection.destroy()).catch(() => {});
   }
 
   #request(command: Request['command'], timeoutMs: number, isUrgent: boolean): Promise<unknown> {

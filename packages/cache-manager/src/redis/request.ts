@@ -61,7 +61,7 @@ export function commandsOf({ command }: Request): readonly Command[] {
 }
 
 export function isWrite([name]: Command): boolean {
-  return name === 'SET' || name === 'UNLINK';
+  return name === 'SET' || name === 'UNLINK' || name === 'EVAL';
 }
 
 export function timeoutError(request: Request): SwitchmasterError {

@@ -1,4 +1,5 @@
-import { isInRange, type StaleRange } from '../journal/journal.ts';
+import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
+import { matcherOf, type StaleRange } from '../journal/stale-range.ts';
 import { patternOf } from '../layout/keys.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { RequestQueue } from './request-queue.ts';
@@ -12,34 +13,74 @@ export interface ScanOptions {
 /** The batch size of `SCAN` and `UNLINK`, small enough not to block other clients. */
 export const maxKeysPerCommand = 500;
 
-/** Yields the cache's string keys that match `prefix` followed by `glob`, a page at a time. Keys can repeat. */
+/** One failover can interrupt a scan several times, because the resolver and the client each report it. */
+const maxScanAttempts = 5;
+
+/**
+ * Yields the cache's string keys that match `prefix` followed by `glob`, a page at a time. Keys can repeat.
+ *
+ * @param nextOptions Called for each page.
+ * @throws SwitchmasterError `SCAN_INTERRUPTED` after the last page, if the pages may have come from different servers.
+ */
 export async function* scan(
-  prefix: string,
-  { queue, layout, timeoutMs }: ScanOptions,
-  glob?: string,
+  { prefix, glob }: StaleRange,
+  nextOptions: () => ScanOptions,
 ): AsyncGenerator<readonly string[], void> {
-  const pattern = patternOf(queue.keyPrefix + prefix, glob);
+  const generations = new Set<object>();
   let cursor = '0';
   do {
+    const { queue, layout, timeoutMs } = nextOptions();
+    const pattern = patternOf(queue.keyPrefix + prefix, glob);
     const args = ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(maxKeysPerCommand), 'TYPE', 'string'];
     const [next, keys] = (await queue.request(args, timeoutMs)) as [unknown, unknown[]];
+    generations.add(queue.generation);
     cursor = String(next);
     // Strip the client's prefix, because the client adds it again to later commands.
     const names = keys.map((key) => String(key).slice(queue.keyPrefix.length));
     const owned = names.filter((name) => layout.owns(name));
     if (owned.length > 0) yield owned;
   } while (cursor !== '0');
+  if (generations.size > 1) throw interruptedError();
 }
 
-/** Deletes the cache's keys in a range, in batches. Starts over if the master changed in the meantime. */
-export async function clear(range: StaleRange, options: ScanOptions): Promise<void> {
-  const { queue, timeoutMs } = options;
-  let generation: object;
-  do {
-    ({ generation } = queue);
-    for await (const page of scan(range.prefix, options)) {
-      const keys = page.filter((key) => isInRange(key, range));
-      if (keys.length > 0) await queue.request(['UNLINK', ...keys], timeoutMs);
+/** Runs an operation again if its scan was interrupted. */
+export async function restartIfInterrupted(operation: () => Promise<void>): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await operation();
+    } catch (error) {
+      const isInterrupted = isSwitchmasterError(error) && error.code === 'SCAN_INTERRUPTED';
+      if (!isInterrupted || attempt === maxScanAttempts) throw error;
     }
-  } while (generation !== queue.generation);
+  }
+}
+
+/** Deletes the cache's keys in the ranges, with one scan for each namespace. Starts over if the master changes. */
+export async function deleteRanges(ranges: readonly StaleRange[], options: ScanOptions): Promise<void> {
+  await restartIfInterrupted(async () => {
+    const { generation } = options.queue;
+    for (const prefix of new Set(ranges.map((range) => range.prefix))) {
+      const within = ranges.filter((range) => range.prefix === prefix);
+      await deleteWithin(prefix, within, options);
+    }
+    // The new master may lack the deletes, even if the scan had already ended.
+    if (generation !== options.queue.generation) throw interruptedError();
+  });
+}
+
+async function deleteWithin(
+  prefix: string,
+  ranges: readonly StaleRange[],
+  options: ScanOptions,
+): Promise<void> {
+  const matchers = ranges.map(matcherOf);
+  const glob = ranges.length === 1 ? ranges[0]?.glob : undefined;
+  for await (const page of scan({ prefix, glob }, () => options)) {
+    const keys = page.filter((key) => matchers.some((matches) => matches(key)));
+    if (keys.length > 0) await options.queue.request(['UNLINK', ...keys], options.timeoutMs);
+  }
+}
+
+function interruptedError(): SwitchmasterError {
+  return new SwitchmasterError('SCAN_INTERRUPTED', 'The connection to Redis changed during SCAN. Try again.');
 }

@@ -1,4 +1,5 @@
-import type { Follower, HoldReason, Resolver, SwitchEvent } from '@switchmaster/core';
+import { EventEmitter } from 'node:events';
+import type { Follower, HoldReason, Resolver } from '@switchmaster/core';
 import type { Random } from '../../../testing/src/random.ts';
 import { Client } from './client.ts';
 import type { Refusal, Server } from './server.ts';
@@ -15,8 +16,7 @@ export interface Fault {
   readonly run: () => Promise<void>;
 }
 
-type SwitchListener = (event: Partial<SwitchEvent>) => void;
-
+const address = { host: 'master', port: 6379 };
 const refusals: readonly Refusal[] = ['BUSY', 'LOADING', 'OOM', 'NOREPLICAS'];
 
 export function sleep(ms: number): Promise<void> {
@@ -30,7 +30,8 @@ export class Deployment {
   readonly #random: Random;
   readonly #clients: Client[] = [];
   readonly #followers = new Set<Follower>();
-  readonly #switchListeners = new Set<SwitchListener>();
+  readonly #events = new EventEmitter().setMaxListeners(0);
+  readonly #topology: { phase: string; candidate?: object } = { phase: 'following' };
   #hold: HoldReason | undefined;
   #blocked: 'nothing' | 'writes' | 'everything' = 'nothing';
   #isDown = false;
@@ -40,23 +41,24 @@ export class Deployment {
     this.#random = random;
     this.resolver = {
       [Symbol.for('switchmaster.resolver')]: true,
-      topology: {},
+      topology: this.#topology,
       diagnose: () => undefined,
       follow: (follower: Follower) => {
         this.#followers.add(follower);
         queueMicrotask(() => this.#hold && follower.hold(this.#hold));
         return () => this.#followers.delete(follower);
       },
-      on: (_: 'switch', listener: SwitchListener) => {
-        this.#switchListeners.add(listener);
-        return () => this.#switchListeners.delete(listener);
+      on: (name: string, listener: () => void) => {
+        this.#events.on(name, listener);
+        return () => this.#events.off(name, listener);
       },
     } as unknown as Resolver;
   }
 
   connect(process: number): Client {
     const blocks = ([name]: readonly string[]): boolean =>
-      this.#blocked === 'everything' || (this.#blocked === 'writes' && (name === 'SET' || name === 'UNLINK'));
+      this.#blocked === 'everything' ||
+      (this.#blocked === 'writes' && /^(?:SET|UNLINK|EVAL)$/.test(name ?? ''));
     const client = new Client({ blocks, run: (args) => this.#server.run(args, process) }, this.#random);
     client.isReady = !this.#isDown;
     this.#clients.push(client);
@@ -87,7 +89,9 @@ export class Deployment {
     const { below, pick } = this.#random;
     if (!isProven) this.#block('writes');
     for (const follower of this.#followers) follower.prepare?.(100);
+    this.#topology.candidate = address;
     await sleep(100 + below(300));
+    delete this.#topology.candidate;
     this.#holdFor('failover', 'everything');
     await sleep(pick([50, below(1500)]));
     this.#server.replace(Infinity);
@@ -117,6 +121,7 @@ export class Deployment {
   async #restart(ms: number, lostMs: number): Promise<void> {
     this.#server.replace(performance.now() - lostMs, false);
     await this.#whileDown(() => sleep(ms));
+    this.#events.emit('loss', { from: address, to: address, bytes: undefined });
   }
 
   async #refuse(refusal: Refusal, ms: number): Promise<void> {
@@ -156,11 +161,10 @@ export class Deployment {
   }
 
   #move(lossless: boolean): void {
-    const address = { host: 'master', port: 6379 };
     this.#hold = undefined;
     this.#block('nothing');
     for (const follower of this.#followers) follower.move(address, 'promotion');
-    for (const listener of this.#switchListeners) listener({ from: address, lossless });
+    this.#events.emit('switch', { from: address, lossless });
     for (const client of this.#clients) if (client.isReady) client.moved();
   }
 

@@ -1,21 +1,24 @@
+import { isSwitchmasterError } from '@switchmaster/core';
 import { seededRandom, type Random } from '../../../testing/src/random.ts';
+import { CacheTags } from '@cacheable/utils';
 import { createCache, type Cache } from 'cache-manager';
 import type { Keyv } from 'keyv';
-import { createStore } from '../../src/index.ts';
+import { createStore, type SwitchmasterStore } from '../../src/index.ts';
 import { Deployment, sleep } from './deployment.ts';
 import { Outages, settings } from './outages.ts';
-import { Rules, show, type Call, type Process } from './rules.ts';
+import { patterns, Rules, show, type Call, type Process } from './rules.ts';
 import { Server } from './server.ts';
 
 const prefix = 'cache::';
 const keys = Array.from({ length: 16 }, (_, at) => `k${at}`);
 const faultsPerHistory = 6;
 /** Stands for any other process, and reads from the server directly. */
-const observer: Process = { id: 0, hasMemory: false };
+const observer: Process = { id: 0, hasMemory: false, throwsOnErrors: false };
 
 interface Application {
   readonly process: Process;
   readonly cache: Cache;
+  readonly keyv: Keyv;
 }
 
 /** One random run of a busy and a mostly idle store on one namespace. It needs a fake clock. */
@@ -45,7 +48,14 @@ export class History {
       allowsInfo,
       {
         stored: (text) => (this.#rules.writeOf(valueOf(text)).storedAt = performance.now()),
-        lost: (text) => (this.#rules.writeOf(valueOf(text)).isLost = true),
+        lost: (text) => {
+          const write = this.#rules.writeOf(valueOf(text));
+          write.isLost = true;
+          this.#deletedAt.set(write.key ?? '', performance.now());
+        },
+        counterChanged: (before, after) => {
+          if (after < before) this.#report(`the counter of a tag went back from ${before} to ${after}`);
+        },
         deleting: (name, text, process) => {
           const key = name.slice(prefix.length);
           this.#deletedAt.set(key, performance.now());
@@ -91,36 +101,69 @@ export class History {
   }
 
   /** Starts overlapping operations, mostly on one key. */
-  async #burst({ cache }: Application): Promise<void> {
+  async #burst(application: Application): Promise<void> {
     const { below } = this.#random;
     const favorite = below(keys.length);
     for (let left = 1 + below(4); left > 0; left--) {
       this.operations++;
-      this.#running.push(this.#operate(cache, `k${below(4) > 0 ? favorite : below(keys.length)}`));
+      const key = `k${below(4) > 0 ? favorite : below(keys.length)}`;
+      this.#running.push(this.#operate(application, key).catch(expectStoreError));
       await sleep(below(8));
     }
   }
 
-  #operate(cache: Cache, key: string): Promise<unknown> {
-    const choice = this.#random.below(100);
+  #operate(application: Application, key: string): Promise<unknown> {
+    const { cache, keyv } = application;
+    const { below, pick } = this.#random;
+    const choice = below(100);
     const value = `v${++this.#values}`;
-    if (choice < 40) return cache.get(key);
-    if (choice < 60) return cache.set(key, value);
-    if (choice < 80) return cache.wrap(key, () => sleep(this.#random.below(10)).then(() => value));
-    return choice < 97 ? cache.del(key) : cache.clear();
+    if (choice < 30) return cache.get(key);
+    if (choice < 45) return cache.set(key, value);
+    if (choice < 60) return cache.wrap(key, () => sleep(below(10)).then(() => value));
+    if (choice < 70) return keyv.get<string>(key).then((list = '') => keyv.set(key, `${list}+${value}`));
+    if (choice < 75) return new CacheTags({ store: keyv }).invalidateTag('product');
+    if (choice < 81) return this.#list(application, pick(['keys', 'iterator'] as const));
+    if (choice < 96) return cache.del(key);
+    if (choice < 98)
+      return (keyv.store as SwitchmasterStore).deleteByPattern(pick(Object.keys(patterns) as [string]));
+    return cache.clear();
+  }
+
+  async #list({ keyv, process }: Application, type: 'keys' | 'iterator'): Promise<void> {
+    const store = keyv.store as SwitchmasterStore;
+    const call: Call = { type, process, key: undefined, start: performance.now(), end: Infinity };
+    const existing = keys.filter((key) => this.#server.data.has(prefix + key));
+    let reportedAt: number | undefined;
+    const onError = ({ message }: Error): void => {
+      if (/SCAN|incomplete/.test(message) && !process.throwsOnErrors) reportedAt = performance.now();
+    };
+    store.on('error', onError);
+    const listed = await (type === 'keys' ? store.keys() : iterateKeys(store)).catch(expectStoreError);
+    store.off('error', onError);
+    call.end = performance.now();
+    call.isReported = !listed || reportedAt === call.end;
+    call.hasFailed = !listed || existing.some((key) => !listed.includes(key) && this.#mustFind(call, key));
+    this.#finish(call);
   }
 
   #start(): Application {
-    const process: Process = { id: ++this.#processes, hasMemory: this.#random.below(2) === 0 };
+    const { below } = this.#random;
+    const process: Process = {
+      id: ++this.#processes,
+      hasMemory: below(2) === 0,
+      throwsOnErrors: below(3) === 0,
+    };
     const keyv = createStore({
       ...settings,
       memory: process.hasMemory && settings.memory,
       client: this.#deployment.connect(process.id),
       resolver: this.#deployment.resolver,
     });
-    this.#log(`process ${process.id} starts${process.hasMemory ? ' with memory' : ''}`);
-    this.#record(keyv, process);
-    return { process, cache: createCache({ stores: [keyv] }) };
+    keyv.throwOnErrors = process.throwsOnErrors;
+    this.#log(`process ${process.id} starts: ${JSON.stringify(process)}`);
+    for (const type of ['get', 'set', 'delete', 'clear'] as const) this.#record(keyv, type, process);
+    this.#record(keyv.store as SwitchmasterStore, 'deleteByPattern', process);
+    return { process, keyv, cache: createCache({ stores: [keyv] }) };
   }
 
   async #stop(application: Application, lateBursts: number): Promise<void> {
@@ -128,36 +171,43 @@ export class History {
     application.process.disconnectedAt = performance.now();
     this.#running.push(application.cache.disconnect());
     for (let count = 0; count < lateBursts && !this.#isOver; count++) {
-      await sleep(this.#random.below(50));
+      // After the longer pause, the late connection has closed.
+      await sleep(this.#random.below(this.#random.pick([50, 50, 3000])));
       await this.#burst(application);
     }
   }
 
   /** Records the calls that cache-manager makes, because it hides their results, and one `wrap()` makes two. */
-  #record(keyv: Keyv, process: Process): void {
-    for (const type of ['get', 'set', 'delete', 'clear'] as const) {
-      const original = keyv[type].bind(keyv) as (...args: unknown[]) => Promise<unknown>;
-      const recorded = async (key?: string, ...args: unknown[]): Promise<unknown> => {
-        const call: Call = { type, process, key, start: performance.now(), end: Infinity };
-        if (type === 'set') call.value = args[0] as string;
-        if (type !== 'get') this.#rules.addChange(call);
-        const existed = this.#server.data.has(`${prefix}${key}`);
-        const result = await original(key, ...args);
-        this.#finish(call, result, existed);
-        return result;
-      };
-      Object.assign(keyv, { [type]: recorded });
-    }
+  #record(target: object, type: Call['type'], process: Process): void {
+    const original = Reflect.get(target, type) as (...args: unknown[]) => Promise<unknown>;
+    Reflect.set(target, type, async (key?: string, ...args: unknown[]): Promise<unknown> => {
+      // The server checks the counter, and the pattern `*` has been recorded as `clear()`.
+      if (key?.includes(':tag:') || key === '*') return await original.call(target, key, ...args);
+      const call: Call = { type, process, key, start: performance.now(), end: Infinity };
+      if (type === 'set') call.value = args[0] as string;
+      if (type !== 'get') this.#rules.addChange(call);
+      const existed = this.#server.data.has(`${prefix}${key}`);
+      const result = await original.call(target, key, ...args).catch((error: unknown) => {
+        this.#finish(Object.assign(call, { end: performance.now(), hasFailed: true, isReported: true }));
+        throw error;
+      });
+      call.end = performance.now();
+      if (type === 'get') {
+        call.value =
+          typeof result === 'object' ? (result as { value: string }).value : (result as string | undefined);
+        call.hasFailed = call.value === undefined && existed && this.#mustFind(call, key ?? '');
+      } else call.hasFailed = type !== 'delete' && result === false;
+      this.#finish(call);
+      return result;
+    });
   }
 
-  #finish(call: Call, result: unknown, existed: boolean): void {
-    call.end = performance.now();
-    if (call.type === 'get') {
-      call.value =
-        typeof result === 'object' ? (result as { value: string }).value : (result as string | undefined);
-      const wasKept = existed && (this.#deletedAt.get(call.key ?? '') ?? -1) < call.start;
-      call.hasFailed = call.value === undefined && wasKept;
-    } else call.hasFailed = call.type === 'set' && result === false;
+  /** Call this for a key that existed when the read started. */
+  #mustFind(read: Call, key: string): boolean {
+    return (this.#deletedAt.get(key) ?? -1) < read.start && !this.#rules.mayOmit(read, key);
+  }
+
+  #finish(call: Call): void {
     this.#log(show(call));
     if (call.hasFailed) this.#report(this.#rules.checkFailure(call));
     else if (call.type === 'get' && call.value !== undefined) this.#report(this.#rules.checkHit(call));
@@ -188,4 +238,14 @@ export class History {
 
 function valueOf(text: string): string {
   return (JSON.parse(text) as { value: string }).value;
+}
+
+async function iterateKeys(store: SwitchmasterStore): Promise<string[]> {
+  const found: string[] = [];
+  for await (const [key] of store.iterator()) found.push(key);
+  return found;
+}
+
+function expectStoreError(error: unknown): undefined {
+  if (!isSwitchmasterError(error)) throw error;
 }

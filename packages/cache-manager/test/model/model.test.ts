@@ -24,8 +24,8 @@ async function run(seed: number): Promise<History> {
 
 /** The end of the trace, without the operations on other keys. */
 function explain({ violation = '', trace }: History): string {
-  const key = /\bk\d+\b/.exec(violation)?.[0];
-  const lines = trace.filter((line) => (/\bk\d+\b/.exec(line)?.[0] ?? key) === key);
+  const key = /\bk\d+\b(?!\*)/.exec(violation)?.[0];
+  const lines = trace.filter((line) => (/\bk\d+\b(?!\*)/.exec(line)?.[0] ?? key) === key);
   return lines.slice(-40).join('\n');
 }
 

@@ -3,23 +3,30 @@ import { settings, type Outages } from './outages.ts';
 export interface Process {
   readonly id: number;
   readonly hasMemory: boolean;
+  readonly throwsOnErrors: boolean;
   disconnectedAt?: number;
 }
 
 /** A call of the store. `end` is `Infinity` until it has returned. */
 export interface Call {
-  readonly type: 'get' | 'set' | 'delete' | 'clear';
+  readonly type: 'get' | 'set' | 'delete' | 'clear' | 'deleteByPattern' | 'keys' | 'iterator';
   readonly process: Process;
+  /** The key or pattern. */
   readonly key: string | undefined;
   readonly start: number;
   end: number;
   /** The value that was written or read. */
   value?: string | undefined;
   hasFailed?: boolean;
+  /** Whether it rejected or, if it is a listing, emitted an error. */
+  isReported?: boolean;
   /** When the server last ran this `set()`. */
   storedAt?: number;
   isLost?: boolean;
 }
+
+/** The patterns that the applications delete, and the keys that each covers. */
+export const patterns: Readonly<Record<string, RegExp>> = { 'k1*': /^k1/, 'k?': /^k.$/, '*[2-5]': /[2-5]$/ };
 
 /** The longest time that a disconnected store takes for its last attempt. */
 const closingMs = 1500;
@@ -63,18 +70,30 @@ export class Rules {
     return `process ${process} deleted ${key} = ${value}, which it had not invalidated`;
   }
 
-  /** A planned failover causes no misses and no failed writes. Call this for a miss of an entry that the server kept. */
+  /** A planned failover makes nothing fail. Any other failure rejects if, and only if, `throwOnErrors` is set. */
   checkFailure(call: Call): string | undefined {
-    const outages = this.#outages.between(call.start, call.end);
-    if (outages.some(({ isPlanned }) => !isPlanned)) return undefined;
-    const from = Math.min(call.start, ...outages.map(({ repeatsFrom }) => repeatsFrom));
-    const { process, key, type } = call;
-    const mayMiss = this.#hasInvalidated(process.id, key, from);
-    return type === 'get' && mayMiss ? undefined : `${show(call)} failed although Redis was available`;
+    const { type, process, start, end, isReported = false } = call;
+    const isListing = type === 'keys' || type === 'iterator';
+    if (isReported !== (isListing || process.throwsOnErrors))
+      return `${show(call)} was ${isReported ? 'rejected' : 'not reported'}`;
+    const outages = this.#outages.between(start, end);
+    // An iterator cannot start over on another connection.
+    if (type === 'iterator' && (outages.length > 0 || process.disconnectedAt !== undefined)) return undefined;
+    return outages.some(({ isPlanned }) => !isPlanned)
+      ? undefined
+      : `${show(call)} although Redis was available`;
   }
 
-  #changesOf(key: string | undefined): Call[] {
-    return this.#changes.filter((change) => change.type === 'clear' || change.key === key);
+  /** Whether a read may omit an entry that the server kept, because its process is still deleting it. */
+  mayOmit({ process, start, end }: Call, key: string): boolean {
+    const from = Math.min(start, ...this.#outages.between(start, end).map(({ repeatsFrom }) => repeatsFrom));
+    return this.#hasInvalidated(process.id, key, from);
+  }
+
+  #changesOf(key: string = ''): Call[] {
+    return this.#changes.filter(
+      (change) => change.type === 'clear' || change.key === key || patterns[change.key ?? '']?.test(key),
+    );
   }
 
   #hasInvalidated(process: number, key: string | undefined, from: number): boolean {
@@ -82,7 +101,7 @@ export class Rules {
       (change) =>
         change.process.id === process &&
         (change.end >= from || this.#isAbandoned(change)) &&
-        (change.type !== 'set' || change.hasFailed === true),
+        (change.type !== 'set' || (change.hasFailed === true && change.isReported !== true)),
     );
   }
 
@@ -107,6 +126,8 @@ export class Rules {
 
 /** A successful `set()` is not repeated if it is lost, and the timed-out write of another process can run late. */
 function replaces(change: Call, write: Call): boolean {
+  // A rejected `set()` may or may not have run.
+  if (change.type === 'set' && change.isReported === true) return false;
   if (change.isLost === true && change.hasFailed !== true) return false;
   const writtenAt = change.process === write.process ? write.end : Math.max(write.end, write.storedAt ?? 0);
   return writtenAt < change.start;

@@ -5,6 +5,7 @@ export interface ServerListener {
   deleting(key: string, value: string, process: number): void;
   /** A failover has lost the write of this value. */
   lost(value: string): void;
+  counterChanged(before: number, after: number): void;
 }
 
 interface Change {
@@ -17,8 +18,8 @@ interface Change {
 const refusedCommands: Readonly<Record<Refusal, RegExp>> = {
   BUSY: /./,
   LOADING: /^(?!INFO)/,
-  OOM: /^SET$/,
-  NOREPLICAS: /^(?:SET|UNLINK)$/,
+  OOM: /^(?:SET|EVAL)$/,
+  NOREPLICAS: /^(?:SET|UNLINK|EVAL)$/,
 };
 
 /** The number of keys that one `SCAN` visits. It is small, so that other commands run during a `clear()`. */
@@ -32,6 +33,8 @@ export class Server {
   readonly #allowsInfo: boolean;
   readonly #listener: ServerListener;
   readonly #changes: Change[] = [];
+  /** The version counter of a tag. It is kept apart from the entries, so no scan finds it and no failover loses it. */
+  #counter = 0;
   #id = 1;
   #previous = { id: 0, offset: -2 };
 
@@ -57,6 +60,7 @@ export class Server {
       return new Error("NOPERM no permissions to run the 'info' command");
     if (this.refusal && refusedCommands[this.refusal].test(name)) return new Error(`${this.refusal} not now`);
     const [first = '', second = ''] = args;
+    if (args.some((arg) => arg.includes(':tag:'))) return this.#runOnCounter(name, args);
     if (name === 'GET') return this.data.get(first) ?? null;
     if (name === 'SET') return this.#set(first, second);
     if (name === 'UNLINK') return args.filter((key) => this.#unlink(key, process)).length;
@@ -64,6 +68,16 @@ export class Server {
     if (name === 'INFO') return this.#info();
     if (name === 'PING') return 'PONG';
     throw new Error(`The model has no command ${name}.`);
+  }
+
+  /** `EVAL` does what the store's script does. tags.test.ts runs the script itself. */
+  #runOnCounter(name: string, args: readonly string[]): string {
+    const before = this.#counter;
+    if (name === 'GET') return JSON.stringify({ value: before });
+    const value = name === 'UNLINK' ? 0 : (JSON.parse(args.at(-1) ?? '') as { value: number }).value;
+    this.#counter = name === 'EVAL' ? Math.max(value, before + 1) : value;
+    this.#listener.counterChanged(before, this.#counter);
+    return 'OK';
   }
 
   #set(key: string, value: string): string {
@@ -82,7 +96,9 @@ export class Server {
 
   #scan(cursor: number): [string, string[]] {
     const next = cursor + pageSize;
-    const found = this.#keys.slice(cursor, next).filter((key) => this.data.has(key));
+    // A cursor means nothing to the next master.
+    const order = this.#id % 2 === 0 ? this.#keys : this.#keys.toReversed();
+    const found = order.slice(cursor, next).filter((key) => this.data.has(key));
     return [String(next < this.#keys.length ? next : 0), found];
   }
 

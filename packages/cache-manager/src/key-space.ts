@@ -1,0 +1,63 @@
+import { validate } from '@switchmaster/core/internal';
+import type { StaleRange } from './journal/stale-range.ts';
+import { parseNamespace } from './layout/keys.ts';
+import { layouts, type Layout } from './layout/layout.ts';
+import type { ParsedStoreOptions } from './options.ts';
+
+/** A store's current namespace, which Keyv can change, and the Redis keys that belong to it. */
+export class KeySpace {
+  readonly #options: ParsedStoreOptions;
+  readonly #layout: Layout;
+  #namespace: string;
+  #isDefaultIntended: boolean;
+  #isUnset = false;
+
+  /** @param isExplicit Whether the application has set `namespace` or `layout` on the store. */
+  constructor(options: ParsedStoreOptions, isExplicit: boolean) {
+    this.#options = options;
+    this.#layout = layouts[options.layout](options.keyPrefixSeparator);
+    this.#namespace = options.namespace;
+    this.#isDefaultIntended = isExplicit;
+  }
+
+  get namespace(): string {
+    return this.#namespace;
+  }
+
+  set namespace(namespace: string | undefined) {
+    const { namespace: initial, keyPrefixSeparator } = this.#options;
+    this.#namespace = namespace ? parseNamespace(namespace, keyPrefixSeparator) : initial;
+    this.#isUnset = !namespace;
+    // The application may set a namespace right after it has created the Keyv.
+    queueMicrotask(() => this.#warnIfUnset());
+  }
+
+  get prefix(): string {
+    return this.#layout.prefixOf(this.#namespace);
+  }
+
+  prefixOf(namespace: string): string {
+    return namespace
+      ? this.#layout.prefixOf(parseNamespace(namespace, this.#options.keyPrefixSeparator))
+      : this.prefix;
+  }
+
+  /** @throws SwitchmasterError `INVALID_OPTION` if the pattern is missing, or can only match keys outside the cache. */
+  rangeOf(glob: string): StaleRange {
+    if (typeof glob !== 'string' || glob === '')
+      throw validate.invalid('pattern', "a Redis glob pattern, such as 'user:*'", validate.show(glob));
+    if (glob === '*' || this.#layout.owns(glob)) return { prefix: this.prefix, glob };
+    const expected = `a pattern without '${this.#options.keyPrefixSeparator}', because such keys belong to other namespaces`;
+    throw validate.invalid('pattern', expected, validate.show(glob));
+  }
+
+  #warnIfUnset(): void {
+    if (!this.#isUnset || this.#isDefaultIntended) return;
+    this.#isDefaultIntended = true;
+    process.emitWarning(
+      `The Keyv has no namespace, so SwitchmasterStore prefixes its keys with '${this.prefix}', unlike @keyv/redis. ` +
+        `To share entries with @keyv/redis, set \`layout: 'no-namespace'\` on the store. To keep the current keys, set \`namespace: '${this.#namespace}'\` on the store.`,
+      'SwitchmasterWarning',
+    );
+  }
+}

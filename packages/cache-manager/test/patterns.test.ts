@@ -1,0 +1,77 @@
+import { createResolver } from '@switchmaster/core';
+import { eventually, until } from '@switchmaster/testing';
+import { expect, it, onTestFinished } from 'vitest';
+import { seededRandom } from '../../testing/src/random.ts';
+import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
+import { compileGlob } from '../src/layout/glob.ts';
+import { autoDisconnect, SingleMaster } from './single-master.ts';
+
+const master = new SingleMaster();
+
+async function open(keys: readonly string[], options?: StoreOptions): Promise<SwitchmasterStore> {
+  const store = autoDisconnect(new SwitchmasterStore(master.options(options)));
+  await store.setMany(keys.map((key) => ({ key, value: 'old' })));
+  return store;
+}
+
+it('deletes the matching keys of its namespace, from Redis and from memory', async () => {
+  await master.node.command('MSET', 'ab::user:1', '1', 'user:1', '1');
+  const users = Array.from({ length: 1500 }, (_, id) => `user:${id}`);
+  const store = await open([...users, 'page'], { namespace: 'a*', memory: true });
+  expect([await store.deleteByPattern('user:*'), await store.get('user:1499')]).toEqual([true, undefined]);
+  expect(await master.keys()).toEqual(['a*::page', 'ab::user:1', 'user:1']);
+});
+
+it('hides the keys of a failed call until the journal has deleted them', async () => {
+  const store = await open(['user:1', 'page']);
+  await master.denying(['scan'], async () => {
+    expect(await store.deleteByPattern('user:*')).toBe(false);
+    expect(await store.getMany(['user:1', 'page'])).toEqual([undefined, 'old']);
+  });
+  await until(() => store.stats.journal === 0);
+  expect(await master.keys()).toEqual(['cache::page']);
+});
+
+it('keeps 1,000 pending patterns, refuses another, and deletes them in one scan', async () => {
+  const store = await open(['0:a', '999:a', '1000:a']);
+  await master.denying(['scan'], async () => {
+    await Promise.all(Array.from({ length: 1000 }, (_, id) => store.deleteByPattern(`${id}:*`)));
+    await expect(store.deleteByPattern('1000:*')).rejects.toThrow('1000 patterns are already pending');
+    expect(await store.deleteByPattern('0:*')).toBe(false);
+    await master.node.command('CONFIG', 'RESETSTAT');
+  });
+  await until(() => store.stats.journal === 0);
+  expect(await master.keys()).toEqual(['cache::1000:a']);
+  expect(await master.node.command('INFO', 'commandstats')).toMatch(/cmdstat_scan:calls=[12],/);
+});
+
+it('repeats the deletes that a restart of the master has lost, and no others', async () => {
+  const resolver = createResolver({ name: master.cluster.name, sentinels: master.cluster.sentinels });
+  onTestFinished(() => resolver.close());
+  const store = await open(['user:1', 'page', 'kept'], { resolver });
+  await master.node.command('SAVE');
+  await Promise.all([store.deleteByPattern('user:*'), store.delete('page')]);
+  await master.cluster.restart(master.node);
+  await eventually(async () => expect(await master.keys()).toEqual(['cache::kept']));
+  expect(await store.getMany(['user:1', 'page', 'kept'])).toEqual([undefined, undefined, 'old']);
+});
+
+it.each([undefined, '', /user/, 'app::*'])('refuses the pattern %s', async (pattern) => {
+  const store = await open(['a'], { layout: 'no-namespace' });
+  await expect(store.deleteByPattern(pattern as string)).rejects.toThrow('`pattern`: expected');
+  expect(await master.keys()).toEqual(['a']);
+});
+
+// The order of a range between an ASCII character and another one depends on the server's platform.
+it.each([String.raw`ab*?[[]]^-\/`, 'aä€**??[]^\\\n'])(
+  'the journal matches as Redis does, with the characters %j',
+  async (text) => {
+    const { below } = seededRandom(1);
+    const random = (maxLength: number): string =>
+      Array.from({ length: 1 + below(maxLength) }, () => text.charAt(below(text.length))).join('');
+    await master.node.command('MSET', ...Array.from({ length: 200 }, () => [random(3), '1']).flat());
+    const keys = await master.keys();
+    for (const glob of Array.from({ length: 1000 }, () => random(6)))
+      expect([glob, keys.filter(compileGlob(glob))]).toEqual([glob, await master.keys(glob)]);
+  },
+);
