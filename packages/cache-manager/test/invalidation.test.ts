@@ -22,6 +22,7 @@ import {
   type MockInstance,
 } from 'vitest';
 import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
+import { connectionOf } from '../src/redis/client.ts';
 import { longTimeouts } from './clients.ts';
 import { withoutNodeRedis } from './without-node-redis.ts';
 
@@ -53,9 +54,8 @@ async function storedKeys(): Promise<string[]> {
   return ((await master.command('KEYS', '*')) as string[]).toSorted();
 }
 
-/** The IDs of the connections whose last command was `SET`. */
-async function writingConnections(): Promise<string[]> {
-  return ((await master.command('CLIENT', 'LIST')) as string).match(/(?<=^id=)\d+(?=.* cmd=set )/gm) ?? [];
+async function connectionId(store: SwitchmasterStore): Promise<string> {
+  return String(await connectionOf(await store.getClient()).send(['CLIENT', 'ID']));
 }
 
 async function withConfig(name: string, value: string, during: () => Promise<unknown>): Promise<void> {
@@ -150,7 +150,7 @@ describe('disconnect()', () => {
         const ids = new Set<string>();
         for (let count = 0; count < 50; count++) {
           await store.set('cart', `${await store.get('cart')}+`);
-          for (const id of await writingConnections()) ids.add(id);
+          ids.add(await connectionId(store));
         }
         expect([ids.size, await master.command('GET', 'cache::cart')]).toEqual([1, `tea${'+'.repeat(50)}`]);
         await expectNoLeaks(before);

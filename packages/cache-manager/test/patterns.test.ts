@@ -51,7 +51,12 @@ it('repeats the deletes that a restart of the master has lost, and no others', a
   const store = await open(['user:1', 'page', 'kept'], { resolver });
   await master.node.command('SAVE');
   await Promise.all([store.deleteByPattern('user:*'), store.delete('page')]);
+  const losses: unknown[] = [];
+  resolver.on('loss', (event) => losses.push(event));
   await master.cluster.restart(master.node);
+  await until(() => losses.length > 0);
+  const address = { port: master.node.port };
+  expect(losses).toMatchObject([{ from: address, to: address }]);
   await eventually(async () => expect(await master.keys()).toEqual(['cache::kept']));
   expect(await store.getMany(['user:1', 'page', 'kept'])).toEqual([undefined, undefined, 'old']);
 });
