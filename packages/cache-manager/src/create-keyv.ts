@@ -2,14 +2,15 @@ import { Keyv, type Deserialize } from 'keyv';
 import { setOwner } from './keyv-owner.ts';
 import { assertKeyv5, assertNotWrappedByNest } from './keyv-version.ts';
 import { readEntry } from './layout/keyv-entry.ts';
+import type { Caller } from './option-names.ts';
 import { parseStoreOptions, type StoreOptions } from './options.ts';
 import { SwitchmasterStore } from './store.ts';
 
 /** Creates a Keyv 5 on a new {@link SwitchmasterStore}. */
-export function createKeyv(options: StoreOptions): Keyv {
+export function createKeyv(options: StoreOptions, caller: Caller): Keyv {
   assertKeyv5();
   // With an explicit layout, the store does not warn about a Keyv without a namespace.
-  const { layout } = parseStoreOptions(options);
+  const { layout } = parseStoreOptions(options, caller);
   return new StoreKeyv(Object.create(options, { layout: { value: layout } }) as StoreOptions);
 }
 

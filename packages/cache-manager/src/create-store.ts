@@ -17,7 +17,7 @@ import type { StoreOptions } from './options.ts';
  * const store = createStore({ client: redis, resolver, namespace: 'app', memory: { ttlMs: 1000 } });
  */
 export function createStore(options: StoreOptions): Keyv {
-  const keyv = createKeyv(options);
+  const keyv = createKeyv(options, 'createStore');
   // Add the methods of a cache-manager 5 store. That version accepts any object as its `store`, and without
   // them would fail only at the first del() or reset().
   const { create, del, reset, mget, mset, mdel, keys } = legacyStoreOf(keyv);

@@ -56,7 +56,7 @@ export interface LegacyStore {
  * CacheModule.register({ store: createLegacyStore({ resolver }), ttl: 60_000 });
  */
 export function createLegacyStore(options: StoreOptions): LegacyStore {
-  return legacyStoreOf(createKeyv(options));
+  return legacyStoreOf(createKeyv(options, 'createLegacyStore'));
 }
 
 export function legacyStoreOf(keyv: Keyv, defaultTtl?: number): LegacyStore {

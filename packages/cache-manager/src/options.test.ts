@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CacheClient } from './redis/client.ts';
-import { createStore } from './create-store.ts';
+import { createLegacyStore, createStore, SwitchmasterStore } from './index.ts';
 import { parseStoreOptions, type StoreOptions } from './options.ts';
 
 const client = {} as CacheClient;
@@ -82,4 +82,20 @@ it('names the option for a URL, without showing the URL', () => {
   expect(() => parseStoreOptions('redis://:secret@localhost' as never)).toThrow(
     /^`options`: expected an object, got a string. To connect to a URL, write `createStore\({ resolver: url }\)`$/,
   );
+});
+
+describe.each<[string, (options: object) => unknown]>([
+  ['createStore', createStore],
+  ['createLegacyStore', createLegacyStore],
+  ['new SwitchmasterStore', (options) => new SwitchmasterStore(options)],
+])('%s() says where misplaced options go', (name, create) => {
+  it.each<[object, string]>([
+    [{ name: 'm', sentinels: [] }, `in ${name}(); use ${name}({ resolver: { name, sentinels } })`],
+    [{ resolver: { namespace: 'a', ttlMs: 1 } }, `of ${name}(); use ${name}({ resolver, namespace, ttlMs })`],
+    [{ resolver: { db: 1 } }, `${name}({ resolver, client: createRedis(resolver, { db }) })`],
+    [{ db: 1, ttl: 1 }, '{ db }) })\n- `ttl`: use `ttlMs`'],
+    [{ password: 'secret' }, `in ${name}(); in \`resolver\`, use`],
+  ])('%j', (options, message) => {
+    expect(() => create(options)).toThrow(message);
+  });
 });

@@ -1,17 +1,12 @@
 import type { Deployment, Resolver } from '@switchmaster/core';
-import {
-  checkDeploymentKeys,
-  clientOptionNames,
-  replacementFor,
-  resolverNames,
-  validate,
-} from '@switchmaster/core/internal';
+import { validate } from '@switchmaster/core/internal';
 import type { BreakerSettings } from './breaker/breaker.ts';
 import type { CacheClient } from './redis/client.ts';
 import type { JournalSettings } from './journal/journal.ts';
 import { defaultSeparator, parseNamespace } from './layout/keys.ts';
 import { layouts, type LayoutName } from './layout/layout.ts';
 import type { MemorySettings } from './memory.ts';
+import { checkOptionNames, type Caller } from './option-names.ts';
 
 /** Options of the circuit breaker, which stops sending commands during an outage. */
 export interface BreakerOptions {
@@ -127,29 +122,9 @@ export interface ParsedStoreOptions {
   readonly memory: MemorySettings | undefined;
 }
 
-const optionNames = [
-  'resolver',
-  'client',
-  'namespace',
-  'keyPrefixSeparator',
-  'throwOnErrors',
-  'layout',
-  'ttlMs',
-  'readTimeoutMs',
-  'writeTimeoutMs',
-  'clearTimeoutMs',
-  'breaker',
-  'journal',
-  'memory',
-] as const satisfies (keyof StoreOptions)[];
-
 /** Validates all options and fills in the defaults. */
-export function parseStoreOptions(options: StoreOptions): ParsedStoreOptions {
-  if (typeof options === 'string') {
-    const fix = 'a string. To connect to a URL, write `createStore({ resolver: url })`';
-    throw validate.invalid('options', 'an object', fix);
-  }
-  checkKeys(options);
+export function parseStoreOptions(options: StoreOptions, caller: Caller = 'createStore'): ParsedStoreOptions {
+  checkOptionNames(options, caller);
   const { resolver, client } = options;
   if (!isSet(resolver) && !isSet(client)) {
     throw validate.invalid('resolver', 'a resolver or resolver options, unless `client` is set', 'none');
@@ -170,25 +145,6 @@ export function parseStoreOptions(options: StoreOptions): ParsedStoreOptions {
     journal: parseJournal(options.journal ?? {}),
     memory: parseMemory(options.memory ?? false),
   };
-}
-
-const forStore: validate.Hint = (keys) => `use createStore({ resolver, ${keys} })`;
-const forResolver: validate.Hint = (keys) => `use createStore({ resolver: { ${keys} } })`;
-const forClient: validate.Hint = (keys) =>
-  `use createStore({ resolver, client: createRedis(resolver, { ${keys} }) })`;
-
-function checkKeys(options: StoreOptions): void {
-  validate.knownKeys(options, 'createStore()', optionNames, (key) => {
-    if (resolverNames.includes(key)) return forResolver;
-    if (clientOptionNames.has(key)) return forClient;
-    return replacementFor(key)?.replace(/^use/, 'in `resolver`, use');
-  });
-  if (!isSet(options.resolver)) return;
-  checkDeploymentKeys(options.resolver, {
-    context: '`resolver` of createStore()',
-    forClient,
-    hintFor: (key) => (optionNames.some((name) => name === key) ? forStore : undefined),
-  });
 }
 
 function parseLayout(layout: LayoutName = 'keyv', namespace: string | undefined): LayoutName {

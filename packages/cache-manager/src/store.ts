@@ -35,7 +35,7 @@ export class SwitchmasterStore {
   #hasReportedTtl = false;
 
   constructor(options: StoreOptions) {
-    const parsed = parseStoreOptions(options);
+    const parsed = parseStoreOptions(options, 'new SwitchmasterStore');
     let errorSettings: { readonly throwOnErrors: boolean } = parsed;
     onOwner(this, (keyv) => {
       // Otherwise Keyv would swallow the store's rejections.
