@@ -1,4 +1,4 @@
-// Starts the servers of docs/production.md on localhost, with the certificates of docs/tls.md.
+// Starts the servers of docs/production.md on localhost, with the page's certificates.
 
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -32,6 +32,13 @@ export function blocksOf(page: string, language: string): string[] {
   return blocks.flatMap(([, found, code = '']) => (found === language ? [code] : []));
 }
 
+/** The shell block of a page that contains this text. */
+export function commandsWith(page: string, text: string): string {
+  const found = blocksOf(page, 'sh').find((block) => block.includes(text));
+  if (found === undefined) throw new Error(`The page has no command with "${text}".`);
+  return found;
+}
+
 /** The servers run until the test ends. */
 export async function startDocumentedServers(): Promise<DocumentedServers> {
   const folder = await mkdtemp(join(tmpdir(), 'switchmaster-production-'));
@@ -43,10 +50,11 @@ export async function startDocumentedServers(): Promise<DocumentedServers> {
       .replaceAll(/\bs[123]\b(?!:26379)/g, 'localhost')
       .replace('bind * -::*', 'bind 127.0.0.1 -::1')
       .replaceAll('/etc/redis/tls', folder);
-  const [certificates = ''] = blocksOf(await readPage('tls'), 'sh');
+  const page = await readPage('production');
+  const certificates = commandsWith(page, 'openssl');
   execFileSync('sh', ['-ec', localize(certificates)], { cwd: folder, stdio: 'pipe' });
   const ca = await readFile(join(folder, 'ca.crt'), 'utf8');
-  const [common = '', replica = '', sentinel = ''] = blocksOf(await readPage('production'), '').map(localize);
+  const [common = '', replica = '', sentinel = ''] = blocksOf(page, '').map(localize);
 
   const start = async (config: string, port = 0, flags: readonly string[] = []): Promise<Server> => {
     const cwd = join(folder, String(port));

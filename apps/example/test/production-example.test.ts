@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 // Loaded here, so that compiling it does not count toward the test's timeout.
@@ -10,7 +10,7 @@ import { eventually, until } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { expect, test, vi } from 'vitest';
 import {
-  blocksOf,
+  commandsWith,
   type DocumentedServers,
   readPage,
   type Server,
@@ -24,6 +24,14 @@ const from = import.meta.url;
 const cli = await bundleProgram('packages/cli/src/bin.ts');
 
 test('the production example compiles', async () => expect(await typeErrors([example], { from })).toBe(''));
+
+test('the production example is also plain JavaScript', () => {
+  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '--check'], {
+    input: example.code,
+    encoding: 'utf8',
+  });
+  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+});
 
 test('the documented servers pass the doctor, and the example serves through a planned failover and a crash', async () => {
   const servers = await startDocumentedServers();
@@ -60,7 +68,8 @@ interface Service extends AsyncDisposable {
 }
 
 async function startService({ sentinels, localize }: DocumentedServers): Promise<Service> {
-  const [REDIS_PASSWORD, SENTINEL_PASSWORD] = page.match(/(?<=^user app on >)\S+/gm) ?? [];
+  const [REDIS_PASSWORD, SENTINEL_PASSWORD] =
+    commandsWith(page, 'node app.mjs').match(/(?<=_PASSWORD=)\S+/g) ?? [];
   for (const [name, value] of Object.entries({
     REDIS_PASSWORD,
     SENTINEL_PASSWORD,
@@ -123,7 +132,7 @@ async function masterOf({ nodes, sentinels }: DocumentedServers, except?: Server
 
 /** Runs the documented command. Only the single host of the test may be reported. */
 async function expectNoFindings({ sentinels, localize }: DocumentedServers): Promise<void> {
-  const [command = ''] = blocksOf(page, 'sh');
+  const command = commandsWith(page, 'switchmaster doctor');
   const script = localize(command).replace(
     'switchmaster doctor',
     `"${process.execPath}" "${cli}" doctor -p ${sentinels[0]?.port} --ignore single-host --json`,
