@@ -46,9 +46,9 @@ export function watchStalls(onEvent: (event: TraceEvent) => void): void {
   let last = Date.now();
   setInterval(() => {
     const now = Date.now();
-    if (now - last > 35) onEvent({ at: last, text: `event-loop stall of ${now - last} ms`, isStall: true });
+    if (now - last > 45) onEvent({ at: last, text: `event-loop stall of ${now - last} ms`, isStall: true });
     last = now;
-  }, 10);
+  }, 20);
 }
 
 /** Parses a line of `switchmaster proxy --json`. */

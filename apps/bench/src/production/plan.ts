@@ -25,6 +25,8 @@ export interface Round {
   readonly leaderDistance: number;
   readonly stalls: readonly Stall[];
   readonly proxyStalls: readonly Stall[];
+  /** Starting a process costs much CPU time, so the long runs with stalls do it only in every fifth round. */
+  readonly hasStartingProcesses: boolean;
   /** When new processes create their clients. */
   readonly startMs: number;
   /** Plain clients lose writes, so a false alert shows only in a round without them. */
@@ -51,6 +53,7 @@ export function planRound(kind: FaultKind, number: number, hasStalls: boolean): 
     kind,
     number,
     leaderDistance: number % 3,
+    hasStartingProcesses: !hasStalls || number % 5 === 1,
     startMs: random.int(0, 1500),
     stalls: stallsOf(number),
     proxyStalls: stallsOf(-number - 1),

@@ -69,7 +69,8 @@ class Runner implements AsyncDisposable {
     const master = await settle(cluster);
     const leader = (cluster.nodes.indexOf(master) + round.leaderDistance) % cluster.nodes.length;
     const target = { cluster, master, leader, cli: this.#run.cli };
-    const specs = this.#run.processes.filter(({ role }) => role !== 'plain' || round.hasPlainClients);
+    const takesPart = { running: true, starting: round.hasStartingProcesses, plain: round.hasPlainClients };
+    const specs = this.#run.processes.filter(({ role }) => takesPart[role]);
     const children = await Promise.all(specs.map((spec) => this.#childFor(spec, cluster, master)));
     if (round.kind === 'guarded-crash')
       await Promise.all(cluster.sentinels.map(async () => this.#guards.push(await startGuard(target))));
