@@ -48,6 +48,12 @@ test('replaces only the tables that were measured', () => {
   expect(page).toContain(marked('headline'));
 });
 
+test('states the machine only for the sections that were measured', () => {
+  expect(Object.keys(tablesOf(results)).filter((name) => name.endsWith('Machine'))).toEqual([
+    'faultsMachine',
+  ]);
+});
+
 test('the report measures every table that the pages mark', () => {
   const names = `outage acked lost failed figure perSecond p99 slowestRead servedAgain deleted
     cpu writePauseMs readPauseMs duplicated rejected missed`.split(/\s+/);

@@ -56,7 +56,7 @@ export function tablesOf(results: Results): Record<string, string | undefined> {
   return {
     production: from(productionIds, (...faults) => markdown(...fullTable(faults))),
     headline: from(productionIds, (...faults) => markdown(...headlineTable(faults))),
-    machine: `Last measured on ${results.startedAt.slice(0, 10)}: ${results.machine}.`,
+    ...machineLines(results),
     failovers: from(['S15', 'S3', 'S1', 'S2'], (bulk, ...faults) =>
       table(failoverRows, { ...byFault(faults, impact), 'planned, 5,000 in flight': losses(bulk) }),
     ),
@@ -81,6 +81,16 @@ export function tablesOf(results: Results): Record<string, string | undefined> {
       table(cacheRows, byFault(faults, cacheImpact)),
     ),
   };
+}
+
+/** Each section has its own line, because sections can be measured at different times and on different machines. */
+function machineLines({ sections, startedAt, machine }: Results): Record<string, string> {
+  return Object.fromEntries(
+    Object.keys(sections).map((name) => [
+      `${name}Machine`,
+      `\`${name}\`, measured on ${startedAt.slice(0, 10)}: ${machine}.`,
+    ]),
+  );
 }
 
 /** Formats one client's result. */
