@@ -29,7 +29,7 @@ test.each([
 test('measures a client and the control on both networks', { timeout: 120_000 }, async () => {
   const clients = [control, 'switchmaster-ioredis6'];
   const loads = withClients(publishedLoads, clients).filter(({ operation }) => operation === 'set');
-  const results = await measureThroughput(loads, { pairs: 1, rounds: 2, warmUpCpuMs: 1, fromSource: true });
+  const results = await measureThroughput(loads, { pairs: 1, rounds: 2, warmUpCpuMs: 0, fromSource: true });
   expect(results.map(({ scenario }) => scenario)).toEqual(['set-1', 'set-50', 'set-1-delayed']);
   for (const result of results)
     for (const client of clients) expect(medianOf(result, client, 'ratio')).toBeGreaterThan(0);

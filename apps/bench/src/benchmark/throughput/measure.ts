@@ -48,6 +48,9 @@ interface Comparison {
 
 type ServersByNetwork = Readonly<Record<Network, Servers>>;
 
+/** For this long after an event-loop stall, our clients send `ROLE` with their writes, to record offsets. */
+const stallMemoryMs = 10_000;
+
 const program = fileURLToPath(new URL('client-main.ts', import.meta.url));
 
 /** Returns a result for each load, in which a run is one pair of processes. */
@@ -104,6 +107,7 @@ async function measureGroup(
   try {
     await Promise.all(all.map((participant) => connect(participant, servers)));
     await Promise.all(all.map((participant) => warmUp(participant, method)));
+    if (method.warmUpCpuMs > 0) await recoverFromStalls(all, servers, method);
     const comparisons: Comparison[] = [];
     for (const load of loads) {
       await servers[load.network].calibrate();
@@ -136,6 +140,35 @@ async function warmUp({ loads, child }: Participant, { warmUpCpuMs }: Method): P
       if (round < 4) await sleep(100);
       remainingMs -= (await child.call('run', load, load.network === 'delayed' ? 10 : 100)).cpuMs;
     }
+}
+
+/** Starting several processes at once can stall them. Such a process has not warmed up its usual code yet. */
+async function recoverFromStalls(
+  all: readonly Participant[],
+  servers: ServersByNetwork,
+  method: Method,
+): Promise<void> {
+  const deadline = performance.now() + stallMemoryMs;
+  const stalled = new Set<Participant>();
+  for (const participant of all)
+    while (await recordsOffsets(participant, servers)) {
+      stalled.add(participant);
+      if (performance.now() > deadline) {
+        process.stderr.write(`warning: ${participant.name} keeps stalling, which lowers its throughput.\n`);
+        break;
+      }
+      await sleep(250);
+    }
+  await Promise.all([...stalled].map((participant) => warmUp(participant, method)));
+}
+
+async function recordsOffsets({ loads, child }: Participant, servers: ServersByNetwork): Promise<boolean> {
+  for (const load of loads.filter(({ inFlight }) => inFlight === 1)) {
+    const before = await servers[load.network].roleCalls();
+    const { operations } = await child.call('run', load, 20);
+    if ((await servers[load.network].roleCalls()) - before >= operations) return true;
+  }
+  return false;
 }
 
 /** The first participant is the plain client. The order is reversed after each round. */

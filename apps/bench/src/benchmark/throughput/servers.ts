@@ -16,6 +16,8 @@ export interface Servers extends AsyncDisposable {
   targetOf(client: ClientSpec): Promise<Target>;
   /** Corrects the network delay. Call it while no client is running. */
   calibrate(): Promise<void>;
+  /** How often the master has run `ROLE`. */
+  roleCalls(): Promise<number>;
 }
 
 /** Starts a master, a replica and three sentinels. A delay also applies to replication. */
@@ -39,6 +41,10 @@ export async function startServers(network: Network): Promise<Servers> {
       // Forwarding takes time too. On top of the delay, it would make every ratio look better.
       const addedMs = (await roundTripMs(master)) - (await roundTripMs(direct));
       link.delayMs = Math.max(0, link.delayMs + (networkDelayMs - addedMs) / 2);
+    },
+    async roleCalls() {
+      const stats = (await master.command('INFO', 'commandstats')) as string;
+      return Number(/cmdstat_role:calls=(\d+)/.exec(stats)?.[1] ?? 0);
     },
     async [Symbol.asyncDispose]() {
       for (const proxy of proxies.values()) await proxy?.[Symbol.asyncDispose]();
