@@ -41,6 +41,8 @@ describe.each(libraries)('%s', (_, client) => {
   test('NOREPLICAS is retried on a new master, and passed on otherwise', async () => {
     await using next = await startFakeNode({ role: 'replica', master });
     sentinel.replicas = [next];
+    // The first master has all of its replicas, so there is none to wait for.
+    master.replicas = [next];
     await using resolver = createResolver(options);
     const redis = track(createRedis(resolver, { client }));
     for (const node of [master, next])

@@ -27,6 +27,9 @@ const refusalValidMs = { withReplicas: 2000, withoutReplicas: 2 * fewReplicasMs 
 /** A client's connection can confirm the first master before a poll has read its `INFO`. */
 const firstInfoMs = 1000;
 
+/** Sentinels publish no event when they lose their connection to a replica. */
+const refreshReports: Change = { type: 'ask', sentinel: undefined };
+
 type MasterReport = RoleReport & { readonly kind: 'master'; readonly replicas: number };
 type Emit = (change: Change) => void;
 
@@ -42,6 +45,7 @@ export function updateShortage(t: Topology, now: number, emit: Emit): Topology {
   const master = masterReport(t);
   const known = master && (t.shortage ?? (needsFirstReplica(master) && beginShortage(master, now, emit)));
   if (!master || !known) return t.lacksReplicas ? { ...t, lacksReplicas: false } : t;
+  if (master.replicas < known.replicas) emit(refreshReports);
   const joinedAt = master.replicas > known.replicas ? now : known.joinedAt;
   const shortage = { ...known, replicas: master.replicas, joinedAt };
   if (now >= shortage.since + fewReplicasMs)
@@ -90,8 +94,7 @@ function masterReport(t: Topology): MasterReport | undefined {
 }
 
 function beginShortage({ replicas }: MasterReport, now: number, emit: Emit): ReplicaShortage {
-  // Sentinels publish no event when they lose their connection to a replica.
-  emit({ type: 'ask', sentinel: undefined });
+  emit(refreshReports);
   return { stage: 'noticed', since: now, replicas, joinedAt: -Infinity, refusedAt: -Infinity };
 }
 
@@ -110,12 +113,14 @@ function afterLimit(
   now: number,
   emit: Emit,
 ): ReplicaShortage | undefined {
-  const { stage, since, joinedAt } = shortage;
+  const { stage, since, joinedAt, refusedAt } = shortage;
   if (rejectsWrites(master, shortage, now)) {
     if (stage !== 'awaited') return shortage;
     emit({ type: 'fault' });
     return { ...shortage, stage: 'overdue' };
   }
+  // A write that is being retried must not start another limit, whatever the last poll shows.
+  if (now < refusedAt + refusalValidMs.withReplicas) return shortage;
   // A client that writes rarely must not wait for the same replica again.
   const isStillMissing = joinedAt < since + fewReplicasMs && isReplicaExpected(t, master);
   return stage === 'overdue' && isStillMissing ? shortage : undefined;
@@ -127,7 +132,8 @@ function needsFirstReplica({ replicas, wantsReplicas }: MasterReport): boolean {
 
 function rejectsWrites(master: MasterReport, { joinedAt, refusedAt }: ReplicaShortage, now: number): boolean {
   if (needsFirstReplica(master)) return true;
-  const isTurnedOff = master.history !== undefined && master.wantsReplicas === false && master.at > refusedAt;
+  const isTurnedOff =
+    master.history !== undefined && master.wantsReplicas === false && master.at >= refusedAt + retryMs;
   const validMs = refusalValidMs[master.replicas > 0 ? 'withReplicas' : 'withoutReplicas'];
   return !isTurnedOff && refusedAt >= joinedAt && now < refusedAt + validMs;
 }

@@ -105,6 +105,12 @@ const startedAs =
     role: { kind: 'master', offset: 0, replicas: 0, instance: { runId, peer: undefined, startedBy: 0 } },
   });
 
+const withoutSetting: ObservationAt = () => ({
+  type: 'role',
+  address: A,
+  role: { kind: 'master', offset: 0, replicas: 0, history: { id: 'a', offset: 0 }, wantsReplicas: false },
+});
+
 cases('a master with min-replicas-to-write whose promotion was not seen', [
   {
     title: 'is held until a replica has synchronized, also across replies without INFO',
@@ -120,6 +126,11 @@ cases('a master with min-replicas-to-write whose promotion was not seen', [
     title: 'is held only once for a replica that never connects',
     history: [...withReplicas, [10, hasReplicas(A, 0), refuses(A)], [90_000, hasReplicas(A, 0), refuses(A)]],
     actions: [...held, '15010 release deadline'],
+  },
+  {
+    title: 'is released when the setting is turned off, and gets no second limit if it still rejects writes',
+    history: [...waiting, [14_800, refuses(A)], [15_000, withoutSetting], [15_020, refuses(A)]],
+    actions: [...held, '15000 release confirmed'],
   },
   {
     title: 'is held again in a later shortage',
@@ -190,4 +201,9 @@ test('a wait that has ended in time is not reported', () => {
     [200, hasReplicas(A, 1)],
   ]);
   expect(step(end, { type: 'tick' }, 15_010)[1]).toEqual([]);
+});
+
+test('the sentinels are queried when the master loses a replica during a shortage', () => {
+  const { end } = runHistory([...waiting, [20, hasReplicas(A, 1)]]);
+  expect(step(end, hasReplicas(A, 0)(5000), 5000)[1]).toContainEqual({ type: 'ask', sentinel: undefined });
 });
