@@ -8,6 +8,7 @@ import { recordSelect, selectBeforeAuth } from './reconnect/identity.ts';
 import { rejectInFlight, settleInFlight } from './reconnect/in-flight.ts';
 import { isStaleReadyCheck, type CheckingClient } from './reconnect/ready-check.ts';
 import { attachRewriter } from './reconnect/rewrite.ts';
+import { scheduleExpiry } from './reconnect/transactions.ts';
 
 /** Finds a client by its options object, because ioredis passes only the options to a connector. */
 const clients = new WeakMap<object, Client>();
@@ -40,6 +41,7 @@ export function patchClient<Instance extends Client>(client: Instance): Instance
 /** Not a listener, which `removeAllListeners()` would remove. */
 function emit(this: Client, event: string, ...args: unknown[]): boolean {
   if (event === 'close') settleInFlight(this);
+  else if (event === 'ready') scheduleExpiry(this);
   else if (event === 'end' && this.status === 'end') rejectInFlight(this);
   return (original(this) as unknown as EventEmitter).emit.call(this, event, ...args);
 }

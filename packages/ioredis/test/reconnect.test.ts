@@ -23,6 +23,30 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     expect(await redis.client('GETNAME')).toBe('worker');
   });
 
+  test('a lost transaction ends a few seconds after its first rejection, and no other does', async () => {
+    const { cluster, master } = await startWithMaster();
+    const resolver = resolverOf(cluster);
+    const connect = () => track(createRedis(resolver, { client }));
+    const [open, slow, redis] = [connect(), connect(), connect()];
+    const loseTransaction = async (one: typeof redis, meanwhile = async () => {}): Promise<void> => {
+      const id = await one.client('ID');
+      await one.multi({ pipeline: false });
+      await one.incr('first');
+      await meanwhile();
+      await Promise.all([once(one, 'ready'), master.command('CLIENT', 'KILL', 'ID', id)]);
+    };
+    await loseTransaction(open, async () => {
+      await expect(open.call('GET')).rejects.toThrow('ERR');
+      await loseTransaction(slow);
+      await loseTransaction(redis);
+      await expect(redis.incr('second')).rejects.toThrow('EXECABORT');
+      await eventually(() => redis.ping());
+    });
+    await expect(redis.exec()).rejects.toThrow('EXEC without MULTI');
+    for (const one of [open, slow]) await expect(one.incr('second')).rejects.toThrow('EXECABORT');
+    expect(await redis.keys('*')).toEqual([]);
+  });
+
   test('a database from call() stays selected, and a write is in doubt without any listeners', async () => {
     const { cluster, master, untilBlocked } = await startWithMaster();
     const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: false }));

@@ -26,6 +26,7 @@ interface Queue {
   /** Moves each command that it yields from the queued commands to those that wait for a reply. */
   commandsToWrite(): Iterable<unknown>;
   flushWaitingForReply(error: Error): void;
+  addCommand(args: readonly string[], options: object): Promise<unknown>;
   flushAll(error: Error): void;
 }
 
@@ -48,6 +49,16 @@ export function setPaused(client: Client, isPaused: boolean): void {
 /** The number of queued and in-flight commands. Versions before 5.12 do not report it. */
 export function pendingCountOf(client: Client): number | undefined {
   return (client as ClientInternals)['_getQueue']?.().pendingCount;
+}
+
+/** Enqueues a command ahead of all others, without a timeout. It is not resent, and its outcome is ignored. */
+export function sendFirst(client: Client, args: readonly string[]): void {
+  const options = { asap: true, timeout: undefined, abortSignal: undefined };
+  // A client that is closing accepts no commands, but still writes its queue.
+  const queue = client.isOpen || !client.isReady ? undefined : (client as ClientInternals)['_getQueue']?.();
+  (queue?.addCommand(args, options) ?? originalOf(client).sendCommand.call(client, args, options)).catch(
+    () => {},
+  );
 }
 
 export interface PendingErrors {

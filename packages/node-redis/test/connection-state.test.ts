@@ -239,6 +239,61 @@ describe.each(libraries)('%s', (_, library) => {
     },
   );
 
+  test.each([
+    [['EXEC'], 'open'],
+    [['DISCARD'], 'open'],
+    [['RESET'], 'open'],
+    [['INCR second', 'EXEC'], 'open'],
+    [['EXEC'], 'closing'],
+  ])(
+    'no transaction stays open if %j times out in the queue of a client that is %s',
+    async (lines, state) => {
+      const client = await kinds.client(library, {});
+      await send(client, 'MULTI', 'INCR first');
+      setPaused(client, true);
+      const calls = lines.map((line) => client.sendCommand(line.split(' '), { timeout: 1 }));
+      const later = client.incr('later');
+      const closed = state === 'closing' ? client.close() : undefined;
+      expect(await Promise.allSettled(calls)).toMatchObject(lines.map(() => ({ status: 'rejected' })));
+      setPaused(client, false);
+      expect([await later, await closed]).toEqual([1, undefined]);
+      expect(await master.command('KEYS', '*')).toEqual(['later']);
+    },
+  );
+
+  test('an aborted EXEC does not discard the transaction before its own', async () => {
+    const client = await kinds.client(library, {});
+    await send(client, 'MULTI');
+    const calls = ['INCR first', 'EXEC', 'MULTI', 'INCR second'].map((line) => send(client, line));
+    await expect(client.sendCommand(['EXEC'], { abortSignal: AbortSignal.abort() })).rejects.toThrow('abort');
+    expect((await Promise.all(calls)).flat()).toEqual(['QUEUED', [1], 'EXECABORT', 'EXECABORT']);
+    expect(await client.keys('*')).toEqual(['first']);
+  });
+
+  test.each([
+    ['PING', [1]],
+    ['WATCH key', null],
+  ])('after %s, a transaction that replaces an aborted one returns %j', async (first, result) => {
+    const client = await kinds.client(library, {});
+    await send(client, first, 'MULTI', 'INCR key');
+    await outcomeOf(client.sendCommand(['INCR', 'key'], { abortSignal: AbortSignal.abort() }));
+    expect(await send(client, 'MULTI', 'INCR key', 'EXEC')).toEqual(['OK', 'QUEUED', result]);
+  });
+
+  test('a lost transaction ends a few seconds after its first rejection, and not without one', async () => {
+    const [slow, client] = [await kinds.client(library, {}), await kinds.client(library, {})];
+    for (const one of [slow, client]) {
+      const lose = await prepareLoss(one);
+      await send(one, 'MULTI', 'INCR first');
+      await lose();
+    }
+    expect(await send(client, 'INCR second')).toEqual(['EXECABORT']);
+    await eventually(() => client.ping());
+    expect(await send(client, 'EXEC', 'INCR later')).toEqual(['ERR', 1]);
+    expect(await send(slow, 'INCR second', 'EXEC')).toEqual(['EXECABORT', 'EXECABORT']);
+    expect(await master.command('KEYS', '*')).toEqual(['later']);
+  });
+
   test("a pool's next user does not inherit an aborted transaction", async () => {
     const pool = createTestPool(library, resolver, {}, { minimum: 1, maximum: 1 });
     onTestFinished(() => pool.destroy());

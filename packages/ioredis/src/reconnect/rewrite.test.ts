@@ -1,7 +1,8 @@
 import { BlockingOrder } from '@switchmaster/core/internal';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Command } from '../internals.ts';
 import { attachRewriter, timeoutRewriter } from './rewrite.ts';
+import { isInTransaction, scheduleExpiry } from './transactions.ts';
 
 /** Each connection leads to a different server. */
 let ports = 6379;
@@ -13,8 +14,7 @@ interface FakeCommand extends Command {
 }
 
 /** Like ioredis, attaches the rewriter when a command is issued, and again before each write. */
-function createFakeClient(): (line: string, inTransaction?: boolean) => FakeCommand {
-  const client = {};
+function createFakeClient(client: object = {}): (line: string, inTransaction?: boolean) => FakeCommand {
   return (line, inTransaction = false) => {
     const [name = '', ...args] = line.split(' ');
     const settled: Partial<Command> = {};
@@ -80,6 +80,25 @@ describe('an unpipelined transaction', () => {
     const next = connect();
     expect(commands.map((command) => command.on(next))).toEqual(['ping', 'ping', 'ping']);
     expect(issue('set later 1').on(next)).toBe('set later 1');
+  });
+
+  test('ends after a timeout only when the client has been ready on another connection', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const client = { status: 'ready', stream: { writable: true } };
+    const issue = createFakeClient(client);
+    issue('multi').on(client.stream);
+    const [timedOut, queued] = [issue('decr a'), issue('incr b')];
+    timedOut.reject(new Error('Command timed out'));
+    await expect(timedOut.promise).rejects.toThrow('timed out');
+    for (const writable of [false, true]) {
+      vi.runAllTimers();
+      expect(isInTransaction(client)).toBe(true);
+      client.stream = { writable };
+      scheduleExpiry(client);
+    }
+    vi.runAllTimers();
+    expect([queued.on(client.stream), issue('incr c').on(client.stream)]).toEqual(['ping', 'incr c']);
   });
 
   test('does not include an earlier command that is resent', () => {

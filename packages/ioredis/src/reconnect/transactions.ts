@@ -1,5 +1,5 @@
-import { inDoubtError } from '@switchmaster/core/internal';
-import type { Command } from '../internals.ts';
+import { abortedTransactionMs, inDoubtError } from '@switchmaster/core/internal';
+import type { Client, Command } from '../internals.ts';
 import { mayHaveRun } from './in-flight.ts';
 
 /** Called each time a command is written to a connection. May change the command, or return what to write in its place. */
@@ -10,11 +10,13 @@ export type Rewriter = (connection: object) => string | undefined;
  * the application issues the command, because ioredis may reject a queued command without ever writing it.
  */
 interface Transaction {
-  /** The connection on which each `WATCH` was last written. */
-  readonly watches: Map<Command, object>;
+  readonly watches: Watches;
   /** The `MULTI` that was issued outside a pipeline. */
   readonly multi?: Multi;
 }
+
+/** The connection on which each `WATCH` was last written. Those that have settled share one entry. */
+type Watches = Map<Command | 'settled', object | 'several'>;
 
 interface Multi {
   /** The connection on which it was last written. */
@@ -23,13 +25,16 @@ interface Multi {
   hasCommands: boolean;
   /** Whether it or one of its commands was rejected, so that the transaction can no longer be sent whole. */
   isIncomplete: boolean;
+  /** Whether the application has had a rejection other than an error reply, after which it may send no `EXEC`. */
+  mayBeAbandoned?: true;
+  expiry?: NodeJS.Timeout;
 }
 
 /** The transaction is stored on the client and not in a `WeakMap`, because it is read for every command. */
 const transactionOf: unique symbol = Symbol('switchmaster.transaction');
 const onEnd: unique symbol = Symbol('switchmaster.onTransactionEnd');
 
-interface Owner {
+interface Owner extends Partial<Pick<Client, 'status' | 'stream'>> {
   [transactionOf]?: Transaction | undefined;
   [onEnd]?: (() => void) | undefined;
 }
@@ -59,7 +64,8 @@ export function transactionRewriter(client: Owner, command: Command, name: strin
   if (['exec', 'discard', 'reset', 'quit'].includes(name) || (name === 'unwatch' && !multi))
     endTransaction(client);
   if (name === 'reset' || name === 'quit') return undefined;
-  if (multi) join(multi, command);
+  if (multi) join(client, multi, command);
+  if (name === 'watch') mergeWhenSettled(watches, command);
   return (connection) => {
     if (multi && multi.connection !== connection) return abort(command);
     if (name === 'watch') watches.set(command, connection);
@@ -83,6 +89,22 @@ export function outsideTransaction(client: object, callback: () => void): void {
   process.nextTick(check);
 }
 
+/**
+ * Ends a transaction whose connection is lost, and that its caller may have given up. The commands that were issued until
+ * then keep their protection. Call this when the client becomes ready.
+ */
+export function scheduleExpiry(client: Owner): void {
+  const { [transactionOf]: transaction, status, stream } = client;
+  const multi = transaction?.multi;
+  if (!transaction || !multi?.mayBeAbandoned || status !== 'ready' || multi.connection === stream) return;
+  clearTimeout(multi.expiry);
+  multi.expiry = setTimeout(() => {
+    if (client[transactionOf] !== transaction || !stream?.writable) return;
+    endTransaction(client);
+    if (transaction.watches.size > 0) client[transactionOf] = { watches: transaction.watches };
+  }, abortedTransactionMs).unref();
+}
+
 /** Ends the transaction that the application is issuing. Its commands keep their protection. */
 function endTransaction(owner: Owner): void {
   if (owner[onEnd]) process.nextTick(owner[onEnd]);
@@ -101,14 +123,15 @@ function begin(client: Owner, command: Command): Rewriter | undefined {
     return undefined;
   }
   const multi: Multi = { hasCommands: false, isIncomplete: false };
-  client[transactionOf] = { watches: before?.watches ?? new Map<Command, object>(), multi };
+  client[transactionOf] = { watches: before?.watches ?? (new Map() as Watches), multi };
   onRejected(command, (error) => {
-    multi.isIncomplete = true;
+    markIncomplete(client, multi, error);
     // The server has refused MULTI, or the application was waiting for its reply and will send no EXEC.
     const isOver = error.name === 'ReplyError' || !multi.hasCommands;
     if (!isOver || client[transactionOf]?.multi !== multi) return;
     endTransaction(client);
     client[transactionOf] = before;
+    scheduleExpiry(client);
   });
   return (connection) => {
     if (multi.isIncomplete) return abort(command);
@@ -117,9 +140,28 @@ function begin(client: Owner, command: Command): Rewriter | undefined {
   };
 }
 
-function join(multi: Multi, command: Command): void {
+function join(client: Owner, multi: Multi, command: Command): void {
   multi.hasCommands = true;
-  onRejected(command, () => (multi.isIncomplete = true));
+  onRejected(command, (error) => markIncomplete(client, multi, error));
+}
+
+function markIncomplete(client: Owner, multi: Multi, error: Error): void {
+  multi.isIncomplete = true;
+  if (multi.mayBeAbandoned || error.name === 'ReplyError') return;
+  multi.mayBeAbandoned = true;
+  scheduleExpiry(client);
+}
+
+function mergeWhenSettled(watches: Watches, command: Command): void {
+  const merge = (): void => {
+    const connection = watches.get(command);
+    if (!connection) return;
+    watches.delete(command);
+    watches.set('settled', (watches.get('settled') ?? connection) === connection ? connection : 'several');
+  };
+  const resolve = command.resolve.bind(command);
+  command.resolve = (reply) => (merge(), resolve(reply));
+  onRejected(command, merge);
 }
 
 function onRejected(command: Command, listener: (error: Error) => void): void {

@@ -1,4 +1,6 @@
-import { isOrdinaryError, type Library } from '../library.ts';
+import { abortedTransactionMs } from '@switchmaster/core/internal';
+import { sendFirst } from '../internals.ts';
+import { isOrdinaryError, type Client, type Library } from '../library.ts';
 import { infoOf, unconfirmedReply, type Args, type Guard } from './calls.ts';
 import { isLost, Transaction, type Placement, type TransactionOwner } from './transaction.ts';
 
@@ -10,12 +12,18 @@ export class ConnectionState implements TransactionOwner {
   connection = 0;
   /** The number of failovers that may have lost a write of this client while its stream stayed open. */
   lossyMoves = 0;
+  batches = 0;
+  readonly #client: Client;
   readonly #library: Library;
   readonly #onTransactionEnd: () => void;
-  #watches: readonly Placement[] = [];
+  /** Each `WATCH` without a reply, and the first that succeeded. A later one is lost only if that one is lost too. */
+  readonly #watches = new Set<Placement>();
+  #firstWatch: Placement | undefined;
+  #expiry: NodeJS.Timeout | undefined;
   #transaction: Transaction | undefined;
 
-  constructor(library: Library, onTransactionEnd: () => void) {
+  constructor(client: Client, library: Library, onTransactionEnd: () => void) {
+    this.#client = client;
     this.#library = library;
     this.#onTransactionEnd = onTransactionEnd;
   }
@@ -26,7 +34,7 @@ export class ConnectionState implements TransactionOwner {
   }
 
   get isWatching(): boolean {
-    return this.#watches.length > 0;
+    return this.#watches.size > 0;
   }
 
   /** Records a command that the application issues. Returns a guard if its result depends on its connection. */
@@ -37,11 +45,10 @@ export class ConnectionState implements TransactionOwner {
     if (kind === 'multi' && (!transaction || transaction.isAborted)) return this.#begin();
     if (kind === 'exec' || kind === 'discard' || kind === 'reset' || kind === 'quit') {
       this.#endTransaction();
-      if (kind === 'exec') return transaction?.guardExec();
-      return kind === 'discard' ? transaction?.guardDiscard() : undefined;
+      return kind === 'exec' ? transaction?.guardExec() : transaction?.guardEnd();
     }
     if (transaction) return transaction.guardCommand();
-    if (kind === 'unwatch') this.#watches = [];
+    if (kind === 'unwatch') this.#watches.clear();
     if (kind === 'watch') return this.#guardWatch();
     if (kind === 'wait') return this.#guardWait(args);
     const isAuth = name === 'auth' || (name === 'hello' && args.some((arg) => /^auth$/i.test(String(arg))));
@@ -50,8 +57,8 @@ export class ConnectionState implements TransactionOwner {
 
   /** Records `multi().exec()`. If keys are watched, returns a function that reports whether their connection has closed. */
   takeWatch(): (() => boolean) | undefined {
-    const watches = this.#watches;
-    this.#watches = [];
+    const watches = [...this.#watches];
+    this.#watches.clear();
     this.#transaction = undefined;
     return watches.length === 0 ? undefined : () => watches.some((watch) => isLost(watch, this));
   }
@@ -74,8 +81,21 @@ export class ConnectionState implements TransactionOwner {
   }
 
   onClose(): void {
+    clearTimeout(this.#expiry);
     this.connection++;
     this.hasOwnAuth = false;
+  }
+
+  /** Ends a transaction that its caller may have given up. The commands that were issued until then keep their guards. */
+  scheduleExpiry(): void {
+    const transaction = this.#transaction;
+    if (!transaction?.isRejected || !this.#client.isReady) return;
+    clearTimeout(this.#expiry);
+    this.#expiry = setTimeout(() => this.#forget(transaction), abortedTransactionMs).unref();
+  }
+
+  discard(): void {
+    sendFirst(this.#client, ['DISCARD']);
   }
 
   isOrdinaryError(error: unknown): boolean {
@@ -83,16 +103,19 @@ export class ConnectionState implements TransactionOwner {
   }
 
   #begin(): Guard {
-    const transaction = (this.#transaction = new Transaction(this, this.#watches));
-    return transaction.guardMulti(() => {
-      if (this.#transaction !== transaction) return;
-      this.#transaction = undefined;
-      this.#onTransactionEnd();
-    });
+    const transaction = (this.#transaction = new Transaction(this, [...this.#watches]));
+    return transaction.guardMulti(() => this.#forget(transaction));
+  }
+
+  #forget(transaction: Transaction): void {
+    if (this.#transaction !== transaction) return;
+    this.#transaction = undefined;
+    // A `DISCARD` may still have to be enqueued.
+    queueMicrotask(this.#onTransactionEnd);
   }
 
   #endTransaction(): void {
-    this.#watches = [];
+    this.#watches.clear();
     this.#transaction = undefined;
     // The command that ends the transaction has not been enqueued yet.
     queueMicrotask(this.#onTransactionEnd);
@@ -100,14 +123,21 @@ export class ConnectionState implements TransactionOwner {
 
   #guardWatch(): Guard {
     const watch: Placement = { connection: undefined };
-    this.#watches = [...this.#watches, watch];
+    this.#watches.add(watch);
     return {
       prepare: (args) => ((watch.connection = this.connection), args),
       finish: (reply) =>
-        reply.catch((error: unknown) => {
-          this.#watches = this.#watches.filter((other) => other !== watch);
-          throw error;
-        }),
+        reply.then(
+          (value) => {
+            if (this.#firstWatch && this.#watches.has(this.#firstWatch)) this.#watches.delete(watch);
+            else this.#firstWatch = watch;
+            return value;
+          },
+          (error: unknown) => {
+            this.#watches.delete(watch);
+            throw error;
+          },
+        ),
     };
   }
 

@@ -1,30 +1,43 @@
-import type { Args, Guard } from './calls.ts';
+import { infoOf, type Args, type Guard } from './calls.ts';
+import { QueuedCommand, type BatchCounter } from './queued-command.ts';
 
 /** The connection for which a command was last enqueued, as a number that increases when a connection closes. */
 export interface Placement {
   connection: number | undefined;
 }
 
-export interface TransactionOwner {
+const noConnection = -1;
+
+export interface TransactionOwner extends BatchCounter {
   readonly connection: number;
   isOrdinaryError(error: unknown): boolean;
+  /** Sends `DISCARD` ahead of all queued commands. */
+  discard(): void;
+  /** Called when `isRejected` of a transaction becomes true. */
+  scheduleExpiry(): void;
 }
 
 /**
  * A transaction that the application sends command by command. It runs whole or not at all: once its connection is lost, or
- * one of its commands has timed out, `PING` is sent in place of the others, and `DISCARD` in place of `EXEC`.
+ * one of its commands has timed out, `PING` is sent in place of the others, and `DISCARD` in place of `EXEC`. An aborted
+ * transaction never stays open on the server, where it would answer all later commands with `QUEUED`.
  */
 export class Transaction {
   /** Whether the application has issued anything after `MULTI`. */
   hasCommands = false;
   /** Whether it has continued after the `execute()` of a pool that sent `MULTI`. */
   spansUses = false;
+  /** Whether it is aborted, and the application has had a rejection for that. */
+  isRejected = false;
   readonly #owner: TransactionOwner;
   readonly #watches: readonly Placement[];
   readonly #multi: Placement = { connection: undefined };
-  /** The arguments in node-redis' queue, with their replacements. node-redis reads them only when it writes the command. */
-  readonly #enqueued = new Map<unknown[], string>();
-  #isIncomplete = false;
+  /** Its commands without a reply, other than `#end`. */
+  readonly #pending = new Set<QueuedCommand>();
+  /** `MULTI` and the command that ends the transaction, as they were last enqueued. */
+  #start: QueuedCommand | undefined;
+  #end: QueuedCommand | undefined;
+  #endsWithExec = false;
 
   constructor(owner: TransactionOwner, watches: readonly Placement[]) {
     this.#owner = owner;
@@ -32,7 +45,7 @@ export class Transaction {
   }
 
   get isAborted(): boolean {
-    return this.#isIncomplete || isLost(this.#multi, this.#owner);
+    return this.isRejected || isLost(this.#multi, this.#owner);
   }
 
   /** `onRefused` is called if there is no transaction after all, and the application knows that. */
@@ -40,7 +53,8 @@ export class Transaction {
     return {
       prepare: (args) => {
         this.#multi.connection = this.#owner.connection;
-        return this.#enqueue(args, 'PING');
+        this.#start = this.#enqueue(args);
+        return this.#start.args;
       },
       finish: (reply) =>
         reply.then(rejectPong, (error: unknown) => {
@@ -52,26 +66,34 @@ export class Transaction {
 
   guardCommand(): Guard {
     this.hasCommands = true;
+    let command: QueuedCommand | undefined;
     return {
-      prepare: (args) => this.#enqueue(args, 'PING'),
-      finish: (reply) =>
-        reply.then(
-          (value) => (this.isAborted ? rejectPong(value) : value),
-          (error: unknown) => this.#fail(error),
-        ),
+      prepare: (args) => (command = this.#enqueue(args)).args,
+      finish: async (reply) => {
+        try {
+          const value = await reply;
+          if (!this.isAborted || String(value) !== 'PONG') return value;
+        } catch (error) {
+          this.#fail(error);
+        } finally {
+          if (command) this.#pending.delete(command);
+        }
+        this.#abort();
+        throw abortedError();
+      },
     };
   }
 
   /** After a lost `WATCH`, the reply is null, as if a key had changed. */
   guardExec(): Guard {
-    this.hasCommands = true;
+    const end = this.guardEnd();
     return {
-      prepare: (args) =>
-        this.#watches.some((watch) => isLost(watch, this.#owner))
-          ? ['DISCARD']
-          : this.#enqueue(args, 'DISCARD'),
+      prepare: (args) => {
+        const mayRun = !this.isAborted && !this.#watches.some((watch) => isLost(watch, this.#owner));
+        return end.prepare(mayRun ? args : ['DISCARD']);
+      },
       finish: async (reply) => {
-        const value = await this.#allowMissingMulti(reply);
+        const value = await end.finish(reply);
         if (Array.isArray(value) || value === null) return value as unknown;
         if (this.isAborted) throw abortedError();
         return null;
@@ -79,31 +101,44 @@ export class Transaction {
     };
   }
 
-  guardDiscard(): Guard {
+  /** For `DISCARD`, `RESET` and `QUIT`. */
+  guardEnd(): Guard {
     this.hasCommands = true;
-    return { prepare: (args) => args, finish: (reply) => this.#allowMissingMulti(reply) };
+    return {
+      prepare: (args) => {
+        this.#endsWithExec = infoOf(args).kind === 'exec';
+        this.#end = new QueuedCommand(args, this.#owner);
+        return this.#end.args;
+      },
+      finish: (reply) =>
+        reply.catch((error: unknown) =>
+          this.isAborted && /DISCARD without MULTI/i.test(String(error)) ? 'OK' : this.#fail(error),
+        ),
+    };
   }
 
-  #enqueue(args: Args, replacement: string): Args {
-    if (this.isAborted) return [replacement];
-    const copy = [...args];
-    this.#enqueued.set(copy, replacement);
-    return copy;
+  #enqueue(args: Args): QueuedCommand {
+    const command = new QueuedCommand(this.isAborted ? ['PING'] : args, this.#owner);
+    this.#pending.add(command);
+    return command;
   }
 
   #fail(error: unknown): never {
-    if (this.#owner.isOrdinaryError(error)) throw error;
-    this.#isIncomplete = true;
-    for (const [args, replacement] of this.#enqueued) args.splice(0, Infinity, replacement);
-    this.#enqueued.clear();
+    if (!this.#owner.isOrdinaryError(error)) this.#abort();
     throw error;
   }
 
-  #allowMissingMulti(reply: Promise<unknown>): Promise<unknown> {
-    return reply.catch((error: unknown) => {
-      if (this.isAborted && /DISCARD without MULTI/i.test(String(error))) return 'OK';
-      throw error;
-    });
+  #abort(): void {
+    if (this.isRejected) return;
+    const isOpenOnServer = !this.isAborted && this.#start?.isWritten && !this.#end?.isWritten;
+    this.isRejected = true;
+    for (const command of this.#pending) command.replaceWith('PING');
+    if (this.#endsWithExec) this.#end?.replaceWith('DISCARD');
+    this.#owner.scheduleExpiry();
+    if (!isOpenOnServer) return;
+    this.#owner.discard();
+    // `DISCARD` also ends `WATCH`, on which the application may still rely if it begins again with `MULTI`.
+    for (const watch of this.#watches) watch.connection = noConnection;
   }
 }
 
@@ -119,6 +154,6 @@ function rejectPong(reply: unknown): unknown {
 function abortedError(): Error {
   return new Error(
     'EXECABORT Transaction discarded because its connection was lost or one of its commands was not sent. ' +
-      'Commands are rejected until EXEC or DISCARD.',
+      'Commands are rejected until EXEC or DISCARD, or for a few seconds.',
   );
 }

@@ -44,8 +44,9 @@ export class ClientLink implements BridgeListener, CommandObserver {
     links.set(this.#client, this);
     ownEvents(client)
       .on('connect', () => this.#attach())
-      .on('ready', () => this.onFlowChange());
-    this.state = new ConnectionState(options.library, () => this.#reportMove());
+      .on('ready', () => this.onFlowChange())
+      .on('ready', () => this.state.scheduleExpiry());
+    this.state = new ConnectionState(this.#client, options.library, () => this.#reportMove());
     this.resender = new Resender(this.#client, options);
     wrapQueueReset(client, (reset, error) => this.#resetQueue(reset, error));
     wrapCommands(client, this.resender, this.state, new QueueLimit(options.commandsQueueMaxLength), this);
@@ -79,6 +80,7 @@ export class ClientLink implements BridgeListener, CommandObserver {
   }
 
   onBatch(): void {
+    this.state.batches++;
     if (this.#pipelines > 0) this.#bridge?.stream.preferMaster();
   }
 
