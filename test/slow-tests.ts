@@ -4,6 +4,7 @@ export const slowTests: readonly string[] = [
   'apps/bench/test/chaos.test.ts',
   'apps/bench/test/clients.test.ts',
   'apps/bench/test/conditions.test.ts',
+  'apps/bench/test/connection-memory.test.ts',
   'apps/bench/test/demo.test.ts',
   'apps/bench/test/durable.test.ts',
   'apps/bench/test/partition.test.ts',

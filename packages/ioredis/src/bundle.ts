@@ -8,7 +8,7 @@ import {
   type FollowingOptions,
 } from './index.ts';
 import { hookConstructor } from './constructor-hook.ts';
-import { isRedisClass } from './internals.ts';
+import { isRedisClass } from './private-members.ts';
 
 export * from './index.ts';
 

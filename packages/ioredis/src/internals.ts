@@ -1,4 +1,4 @@
-/* Every private member of ioredis that the adapter uses. ioredis 5 and 6 and iovalkey all have them. */
+/* The types of ioredis' private members, and access to its queues. Each member must be listed in `private-members.ts`. */
 
 export interface Command {
   name: string;
@@ -63,40 +63,6 @@ export interface RedisClass {
     readonly parseOptions: (this: Client, ...args: unknown[]) => void;
     readonly setStatus: (this: Client, ...args: unknown[]) => void;
   };
-}
-
-const requiredMethods = ['parseOptions', 'setStatus', 'flushQueue'];
-const requiredFields = ['offlineQueue', 'commandQueue'];
-const warned = new Set<string>();
-
-/** Whether a value is a client class that can be patched. Warns about one whose private methods have changed. */
-export function isRedisClass(value: unknown): value is RedisClass {
-  const prototype = typeof value === 'function' ? (value.prototype as object | undefined) : undefined;
-  if (!prototype) return false;
-  // Exclude `Cluster`, which has the same public methods but also has `nodes()`.
-  const isClient =
-    ['sendCommand', 'monitor', 'duplicate'].every((name) => name in prototype) && !('nodes' in prototype);
-  return (isClient || 'parseOptions' in prototype) && hasAll(prototype, requiredMethods);
-}
-
-/** Whether a constructed client has the private members that the patches need. Warns if not. */
-export function isCompatible(client: object): boolean {
-  return hasAll(client, [...requiredMethods, ...requiredFields]);
-}
-
-function hasAll(target: object, members: readonly string[]): boolean {
-  const missing = members.filter((member) => !(member in target)).join(', ');
-  if (missing === '') return true;
-  if (!warned.has(missing)) {
-    const effect =
-      'The preload hook may not apply, and ioredis alone handles in-flight commands after a crash.';
-    process.emitWarning(
-      `This version of ioredis lacks ${missing}. ${effect} Update @switchmaster/ioredis.`,
-      'SwitchmasterWarning',
-    );
-  }
-  warned.add(missing);
-  return false;
 }
 
 /** The commands that wait for the next connection. */

@@ -1,5 +1,6 @@
 import { SwitchmasterError } from '@switchmaster/core';
-import { isRedisClass, type Client, type RedisClass } from './internals.ts';
+import type { Client, RedisClass } from './internals.ts';
+import { isRedisClass } from './private-members.ts';
 
 /** A client class, such as `Redis` of ioredis or iovalkey. */
 export type ClientConstructor<Instance> = new (options: never) => Instance;

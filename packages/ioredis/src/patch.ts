@@ -1,7 +1,8 @@
 import type { EventEmitter } from 'node:events';
 import type { FailoverStream } from '@switchmaster/core';
-import { isCompatible, type Client, type Command } from './internals.ts';
+import type { Client, Command } from './internals.ts';
 import { monitorAtOnce } from './monitor.ts';
+import { checkConnection, isCompatible } from './private-members.ts';
 import { keepSelected, reconnectToLastDatabase, requireSelect } from './reconnect/database.ts';
 import { afterHandshake, heldSubscriptions } from './reconnect/handshake.ts';
 import { recordSelect, selectBeforeAuth } from './reconnect/identity.ts';
@@ -41,6 +42,7 @@ export function patchClient<Instance extends Client>(client: Instance): Instance
 /** Not a listener, which `removeAllListeners()` would remove. */
 function emit(this: Client, event: string, ...args: unknown[]): boolean {
   if (event === 'close') settleInFlight(this);
+  else if (event === 'connect') checkConnection(this);
   else if (event === 'ready') scheduleExpiry(this);
   else if (event === 'end' && this.status === 'end') rejectInFlight(this);
   return (original(this) as unknown as EventEmitter).emit.call(this, event, ...args);

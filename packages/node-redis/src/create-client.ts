@@ -3,10 +3,11 @@ import type { Deployment, Resolver } from '@switchmaster/core';
 import { nodeConnectionOptions, ResolverLease } from '@switchmaster/core/adapter';
 import { checkFirstArgument } from '@switchmaster/core/internal';
 import { ClientIdentity } from './credentials.ts';
-import { assertClientInternals, originalOf, selfOf } from './internals.ts';
+import { originalOf, selfOf } from './internals.ts';
 import { createLibraryPool, type Client, type Library, type Pool } from './library.ts';
 import { assertNoCache, hasAddress, parseOptions, type ClientConfig, type ClientOptions } from './options.ts';
 import { ownEvents } from './own-events.ts';
+import { assertClientInternals, assertLibraryInternals } from './private-members.ts';
 import type { ClientLink } from './socket/client-link.ts';
 import { SocketManager, type Context } from './socket/socket-manager.ts';
 
@@ -59,7 +60,7 @@ function withDatabase({ lease }: Context, options: ClientOptions): ClientOptions
 function createClient(context: Context, config: ClientConfig, create: (options: object) => Client): Client {
   const sockets = new SocketManager(context, config, 'client');
   const client = create(sockets.libraryOptions);
-  assertClientInternals(client);
+  assertClientInternals(context.library, client);
   // node-redis has created its queue without the limit, which the application may still read here.
   Object.assign(client.options, { commandsQueueMaxLength: config.library.commandsQueueMaxLength });
   const link = sockets.attach(client);
@@ -172,6 +173,7 @@ function destroyWithEvent(client: Client): void {
 }
 
 function createPool(context: Context, config: ClientConfig, poolOptions: object): Pool {
+  assertLibraryInternals(context.library);
   if (config.own.readReplicas) assertNoCache(poolOptions);
   const sockets = new SocketManager(context, config, 'pool');
   const pool = createLibraryPool(context.library, sockets.libraryOptions, poolOptions);

@@ -1,9 +1,6 @@
-import { SwitchmasterError } from '@switchmaster/core';
 import type { Client } from './library.ts';
 
-/*
- * Every private member of node-redis that this package uses. The `assert…` functions check them when an object is created.
- */
+/* All access to the private members of node-redis. Each must be listed in `private-members.ts`. */
 
 /**
  * node-redis returns clients, pools and sentinel objects as "views": objects that inherit from a shared
@@ -37,25 +34,30 @@ interface ClientInternals {
   _getQueue?(): Queue;
 }
 
+export function queueOf(client: Client): Queue | undefined {
+  return (client as ClientInternals)['_getQueue']?.();
+}
+
 export function canPause(client: Client): boolean {
-  return findMissing(client, ['_pause', '_unpause']) === undefined;
+  const internals = client as ClientInternals;
+  return internals['_pause'] !== undefined && internals['_unpause'] !== undefined;
 }
 
 /** A paused client keeps its commands in its queue. */
 export function setPaused(client: Client, isPaused: boolean): void {
-  (client as ClientInternals)[isPaused ? '_pause' : '_unpause']?.();
+  if (canPause(client)) (client as ClientInternals)[isPaused ? '_pause' : '_unpause']?.();
 }
 
 /** The number of queued and in-flight commands. Versions before 5.12 do not report it. */
 export function pendingCountOf(client: Client): number | undefined {
-  return (client as ClientInternals)['_getQueue']?.().pendingCount;
+  return queueOf(client)?.pendingCount;
 }
 
 /** Enqueues a command ahead of all others, without a timeout. It is not resent, and its outcome is ignored. */
 export function sendFirst(client: Client, args: readonly string[]): void {
   const options = { asap: true, timeout: undefined, abortSignal: undefined };
   // A client that is closing accepts no commands, but still writes its queue.
-  const queue = client.isOpen || !client.isReady ? undefined : (client as ClientInternals)['_getQueue']?.();
+  const queue = client.isOpen || !client.isReady ? undefined : queueOf(client);
   (queue?.addCommand(args, options) ?? originalOf(client).sendCommand.call(client, args, options)).catch(
     () => {},
   );
@@ -70,7 +72,7 @@ export interface PendingErrors {
 
 /** Rejects all commands of a client. Before node-redis 5.12, all written commands get `inFlight`. */
 export function rejectPending(client: Client, { inFlight, notSent, neverSent }: PendingErrors): void {
-  const queue = (client as ClientInternals)['_getQueue']?.();
+  const queue = queueOf(client);
   if (queue?.pendingCount === undefined) {
     // `wrapQueueReset()` has replaced the method of the instance.
     if (queue) (Object.getPrototypeOf(queue) as Queue).flushWaitingForReply.call(queue, inFlight);
@@ -83,7 +85,7 @@ export function rejectPending(client: Client, { inFlight, notSent, neverSent }: 
 
 /** Intercepts the reset of the queue that follows each lost connection and each failed attempt. */
 export function wrapQueueReset(client: Client, wrapper: (reset: () => void, error: Error) => void): void {
-  const queue = (client as ClientInternals)['_getQueue']?.();
+  const queue = queueOf(client);
   if (!queue) return;
   const original = queue.flushWaitingForReply.bind(queue);
   queue.flushWaitingForReply = (error) => wrapper(() => original(error), error);
@@ -100,7 +102,7 @@ let captured: Promise<unknown>[] | undefined;
 
 /** Returns the result of `enqueue`, and the promise of each command that it adds to the client's queue. */
 export function capturePromises<T>(client: Client, enqueue: () => T): [T, Promise<unknown>[]] {
-  const queue = (client as ClientInternals)['_getQueue']?.();
+  const queue = queueOf(client);
   if (queue && !observedQueues.has(queue)) observe(queue);
   const outer = captured;
   captured = [];
@@ -145,21 +147,6 @@ export function wrapBatches(
   };
   wrap('multi', '_executeMulti');
   wrap('pipeline', '_executePipeline');
-}
-
-let hasWarned = false;
-
-/** @throws SwitchmasterError `INVALID_OPTION`. */
-export function assertClientInternals(client: Client): void {
-  assertMembers('createClient()', client, ['_self', '_executeMulti', '_executePipeline']);
-  const missing = findMissing(client, ['_pause', '_unpause', '_getQueue']);
-  if (missing === undefined || hasWarned) return;
-  hasWarned = true;
-  process.emitWarning(
-    `This version of node-redis has no \`${missing}()\`, so timeouts and abort signals may not apply to commands that ` +
-      'wait during a failover. Use node-redis 5.12 or 6.',
-    'SwitchmasterWarning',
-  );
 }
 
 export type Command<T> = (client: Client) => Promise<T>;
@@ -225,22 +212,3 @@ export function isSentinelClass(value: unknown): value is SentinelClass {
 
 /** The file of `@redis/client` whose default export is `RedisSentinel`. */
 export const sentinelFile: RegExp = /[\\/]lib[\\/]sentinel[\\/]index\.js$/;
-
-/** @throws SwitchmasterError `INVALID_OPTION`. */
-export function assertSentinelInternals(sentinel: object): void {
-  assertMembers('createSentinel()', sentinel, ['_self', '_execute']);
-}
-
-function assertMembers(creator: string, object: object, names: readonly string[]): void {
-  const missing = findMissing(object, names);
-  if (missing === undefined) return;
-  throw new SwitchmasterError(
-    'INVALID_OPTION',
-    `This version of node-redis is not supported: the result of its ${creator} has no \`${missing}\`. ` +
-      'Update @switchmaster/node-redis, or install node-redis 6.4.',
-  );
-}
-
-function findMissing(object: object, names: readonly string[]): string | undefined {
-  return names.find((name) => Reflect.get(object, name) === undefined);
-}

@@ -40,7 +40,7 @@ export function heldSubscriptions(client: Client): Command[] {
 /** Whether a handshake is running, and the library would not queue commands by itself. Only ioredis 6 has `handshake`. */
 function sendsDuringHandshake({ status, condition, options }: Client): boolean {
   const hasQueue = Reflect.get(options, 'enableOfflineQueue') !== false;
-  return status === 'connect' && hasQueue && condition !== null && !('handshake' in condition);
+  return status === 'connect' && hasQueue && !!condition && !('handshake' in condition);
 }
 
 /** `CLIENT SETNAME` and `CLIENT SETINFO`. */

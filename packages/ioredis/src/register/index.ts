@@ -9,8 +9,8 @@ import { SwitchmasterError, type DiagnosticMessages } from '@switchmaster/core';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
 import { preloadSettings } from '@switchmaster/core/internal';
 import { Hook } from 'require-in-the-middle';
-import { isRedisClass } from '../internals.ts';
 import { exportedClass, loadedClasses } from '../library.ts';
+import { isRedisClass } from '../private-members.ts';
 import { optionNames } from '../sentinel-options.ts';
 import { isUnused, patchClass } from './patch-class.ts';
 

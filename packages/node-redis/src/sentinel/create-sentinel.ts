@@ -2,6 +2,7 @@ import type { NodeAddress } from '@switchmaster/core';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
 import { isExecuteReplaced, newSentinelLike } from '../internals.ts';
 import type { Library } from '../library.ts';
+import { assertSentinelInternals } from '../private-members.ts';
 import { clientMethods } from './client-methods.ts';
 import { liftClientOptions, optionNames, type SentinelOptions } from './options.ts';
 import { patchSentinel, type Sentinel } from './patch.ts';
@@ -45,6 +46,7 @@ export type SentinelClient<Client> = {
 export function createFailoverSentinel(library: Library, given: SentinelOptions): Sentinel {
   const options = liftClientOptions(given);
   const created = library.createSentinel(options as never) as Sentinel;
+  assertSentinelInternals(library, created);
   // If the preload hook has already patched the object, it lacks the client methods, so start from an
   // unpatched copy.
   const sentinel = isExecuteReplaced(created) ? newSentinelLike(created, options) : created;

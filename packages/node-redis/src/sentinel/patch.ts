@@ -1,5 +1,4 @@
 import {
-  assertSentinelInternals,
   execute,
   leaseClassOf,
   newSentinelLike,
@@ -8,6 +7,7 @@ import {
   type LeaseClass,
 } from '../internals.ts';
 import { invoke, isUnsubscribe, subscriptionMethods, type Library } from '../library.ts';
+import { assertSentinelInternals } from '../private-members.ts';
 import { Backend, type BackendOwner, type LeaseHandle } from './backend.ts';
 import type { SentinelOptions } from './options.ts';
 
@@ -37,7 +37,7 @@ export function patchSentinel(
   options: SentinelOptions,
   extension?: Extension,
 ): Sentinel {
-  assertSentinelInternals(sentinel);
+  assertSentinelInternals(library, sentinel);
   const self = selfOf(sentinel);
   const backend = new Backend(library, options, self, extension !== undefined);
   replaceExecute(self, (isReadOnly, command) => backend.run(isReadOnly, command));
