@@ -38,7 +38,12 @@ interface Condition {
 
 /** The members of a client that the adapter uses. ioredis 5 and 6 and iovalkey all have them. */
 export interface Client {
-  readonly options: object;
+  readonly options: object & {
+    readonly autoResendUnfulfilledCommands?: boolean | undefined;
+    readonly autoResubscribe?: boolean | undefined;
+    readonly enableOfflineQueue?: boolean | undefined;
+    readonly monitor?: boolean | undefined;
+  };
   status: string;
   readonly stream: { readonly writable: boolean };
   readonly condition: Condition | null;
@@ -115,6 +120,6 @@ export function setHandshakeAuth(
   if (condition) Reflect.set(condition, 'auth', username ? [username, password] : password);
 }
 
-export function defaultOptionsOf(Class: object): object | undefined {
-  return Reflect.get(Class, 'defaultOptions') as object | undefined;
+export function defaultOptionsOf(Class: object): Record<string, unknown> | undefined {
+  return (Class as { readonly defaultOptions?: Record<string, unknown> }).defaultOptions;
 }

@@ -5,7 +5,7 @@ import type { Client, Command } from './internals.ts';
  * arrives in the same chunk.
  */
 export function monitorAtOnce(client: Client, command: Command): void {
-  if (!Reflect.get(client.options, 'monitor')) return;
+  if (!client.options.monitor) return;
   const resolve = command.resolve.bind(command);
   command.resolve = (reply) => {
     client.status = 'monitoring';

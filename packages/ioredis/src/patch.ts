@@ -66,13 +66,13 @@ function readyCheck(this: CheckingClient, callback: () => void): void {
 }
 
 function duplicate(this: Client, override?: object): Client {
-  if (!overridesAddress(override)) return patchClient(original(this).duplicate.call(this, override));
+  if (!overridesAddress({ ...override })) return patchClient(original(this).duplicate.call(this, override));
   return original(this).duplicate.call(this, { ...override, Connector: undefined });
 }
 
 /** A duplicate with its own address is a plain client. Options copied from another client come with their `Connector`. */
-function overridesAddress(override: object = {}): boolean {
-  const has = (option: string): boolean => (Reflect.get(override, option) ?? undefined) !== undefined;
+function overridesAddress(override: Record<string, unknown>): boolean {
+  const has = (option: string): boolean => (override[option] ?? undefined) !== undefined;
   return !has('Connector') && ['host', 'port', 'path', 'sentinels'].some(has);
 }
 

@@ -99,10 +99,13 @@ export type ReplacedOption = keyof typeof replacements;
  *
  * @throws SwitchmasterError `INVALID_OPTION` for an option that would have no effect.
  */
-export function rejectSentinelOptions(options: object, defaults: object = {}): void {
+export function rejectSentinelOptions(
+  options: Record<string, unknown>,
+  defaults: Record<string, unknown> = {},
+): void {
   const problems = Object.entries(replacements).flatMap(([option, replacement]) => {
-    const value: unknown = Reflect.get(options, option);
-    if (!value || value === Reflect.get(defaults, option)) return [];
+    const value = options[option];
+    if (!value || value === defaults[option]) return [];
     return `\`${option}\` has no effect on a client that follows a resolver. Use ${replacement}.`;
   });
   if (problems.length === 0) return;

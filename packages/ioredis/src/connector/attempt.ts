@@ -69,7 +69,10 @@ export class Attempt {
     const stream = this.#stream;
     this.finish('disconnected');
     this.#delay?.abort();
-    if (!this.#isConnected || !stream?.writable) return void stream?.destroy();
+    if (!this.#isConnected || !stream?.writable) {
+      stream?.destroy();
+      return;
+    }
     const timer = setTimeout(() => stream.destroy(), timeoutMs);
     stream.once('close', () => clearTimeout(timer)).end();
   }

@@ -39,7 +39,7 @@ export function heldSubscriptions(client: Client): Command[] {
 
 /** Whether a handshake is running, and the library would not queue commands by itself. Only ioredis 6 has `handshake`. */
 function sendsDuringHandshake({ status, condition, options }: Client): boolean {
-  const hasQueue = Reflect.get(options, 'enableOfflineQueue') !== false;
+  const hasQueue = options.enableOfflineQueue !== false;
   return status === 'connect' && hasQueue && !!condition && !('handshake' in condition);
 }
 

@@ -21,7 +21,7 @@ export function settleInFlight(client: Client): void {
   for (const { command } of sentPart(queue.toArray(), unsent)) markPossiblyRun(command);
   limitResends(client);
   rejectServerControls(client);
-  if (Reflect.get(options, 'autoResendUnfulfilledCommands') !== false) return;
+  if (options.autoResendUnfulfilledCommands !== false) return;
   const kept: QueuedCommand[] = [];
   for (let item = queue.shift(); item; item = queue.shift()) {
     const { command, select } = item;
@@ -30,7 +30,7 @@ export function settleInFlight(client: Client): void {
       kept.push({ command, select });
     else command.reject(inDoubtError(command.name));
   }
-  if (Reflect.get(options, 'enableOfflineQueue') !== false) queueFirst(client, kept);
+  if (options.enableOfflineQueue !== false) queueFirst(client, kept);
   else for (const { command } of kept) client.sendCommand(command);
 }
 

@@ -33,13 +33,13 @@ export function sourceFor(all: SentinelOptions): ResolverSource {
  * value is read from `familyFallback`.
  */
 function resolverRelevant(
-  all: SentinelOptions & { readonly familyFallback?: object | undefined },
+  all: SentinelOptions & { readonly familyFallback?: { readonly _initialFamily?: number } | undefined },
 ): SentinelOptions {
   const { name, username, password, tls, enableTLSForSentinelMode } = all;
   // A comparison would not see the getters of an address.
   const sentinels = all.sentinels?.map(sentinelAddress);
   const { sentinelUsername, sentinelPassword, sentinelTLS, natMap, familyFallback } = all;
-  const family = (Reflect.get({ ...familyFallback }, '_initialFamily') as number | undefined) ?? all.family;
+  const family = familyFallback?.['_initialFamily'] ?? all.family;
   return {
     ...{ sentinels, name, username, password, tls, enableTLSForSentinelMode },
     ...{ sentinelUsername, sentinelPassword, sentinelTLS, natMap, family },

@@ -34,7 +34,10 @@ export class LeasePool {
   acquire(kind: LeaseKind): Promise<NodeConnection> {
     return new Promise((resolve, reject) => {
       const waiter = { kind, resolve: () => resolve(this.#take(kind)), reject };
-      if (this.#available === 0) return void this.#waiting.push(waiter);
+      if (this.#available === 0) {
+        this.#waiting.push(waiter);
+        return;
+      }
       this.#available--;
       waiter.resolve();
     });

@@ -75,7 +75,7 @@ export function liftClientOptions(options: SentinelOptions): SentinelOptions {
   // A sentinel object would take a cache instance that is not made for pools for the options of a new cache.
   const lifted = Object.entries(options.nodeClientOptions ?? {}).filter(
     ([name, value]: [string, object | undefined]) =>
-      Reflect.get(options, name) === undefined &&
+      options[name as keyof SentinelOptions] === undefined &&
       (topLevelOptions.has(name) || (name === 'clientSideCache' && !(value && 'invalidate' in value))),
   );
   return { ...options, ...Object.fromEntries(lifted) };

@@ -83,7 +83,10 @@ export class SocketBridge {
     const onEnd = (error?: Error): void => {
       const cause =
         stream.lostBy ?? error ?? new SwitchmasterError('MASTER_UNREACHABLE', 'The connection was lost.');
-      if (!awaitsHandshake || this.state !== 'online' || this.#hasWritten) return void socket.destroy(cause);
+      if (!awaitsHandshake || this.state !== 'online' || this.#hasWritten) {
+        socket.destroy(cause);
+        return;
+      }
       this.#deferredError = cause;
       this.#onFlowChange();
     };
