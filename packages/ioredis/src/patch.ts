@@ -11,6 +11,22 @@ import { isStaleReadyCheck, type CheckingClient } from './reconnect/ready-check.
 import { attachRewriter } from './reconnect/rewrite.ts';
 import { scheduleExpiry } from './reconnect/transactions.ts';
 
+/*
+ * Add a patch only for a command that would be lost, duplicated or left pending. These patches wrap a command's `resolve`
+ * or `reject`. They are applied to every version in this order, so a later one sees the outcome first.
+ *
+ *   patch                what ioredis does without it                           test
+ *   transactionRewriter  continues a transaction on the next connection         rewrite.test.ts
+ *   startTimer           resends a blocking command with its whole timeout      rewrite.test.ts
+ *   recordSelect         also records a database that the server has refused    reconnect.test.ts
+ *   monitorAtOnce        fails on a MONITOR line in the same chunk as OK        handshake.test.ts
+ *   reportReset          does not report that RESET has dropped the user        session.test.ts
+ *   selectBeforeAuth     stays in database 0 if the user may not run SELECT     reconnect.test.ts
+ *   requireSelect        stays in database 0 if a busy server refuses SELECT    attempts.test.ts
+ *   markPossiblyRun      reports a refused resend as if the write had not run   reconnect.test.ts
+ *   waitRewriter         lets a resent WAIT confirm the lost connection's data  reconnect.test.ts
+ */
+
 /** Finds a client by its options object, because ioredis passes only the options to a connector. */
 const clients = new WeakMap<object, Client>();
 

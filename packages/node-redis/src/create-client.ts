@@ -11,6 +11,18 @@ import { assertClientInternals, assertLibraryInternals } from './private-members
 import type { ClientLink } from './socket/client-link.ts';
 import { SocketManager, type Context } from './socket/socket-manager.ts';
 
+/*
+ * node-redis has no option for a custom connection. A client or pool is therefore created by node-redis itself, and extended:
+ *
+ * - `SocketManager` supplies socket options that put a failover stream behind each socket.
+ * - `ClientLink` pauses a client's queue during a failover, and handles its commands after a lost connection.
+ * - This file replaces the methods that open, copy and close a client. The originals would wait forever without a master,
+ *   leave a connection attempt open, or give a duplicate the sockets of its parent.
+ *
+ * Each client or pool has its own `SocketManager`. Duplicates share only the `Context`, whose resolver stays open while any
+ * of them has a socket.
+ */
+
 /**
  * A resolver that the client created stays open this long after the last connection closes, so a retry can
  * reuse it.

@@ -1,6 +1,15 @@
 import type { Credentials } from '@switchmaster/core';
 import { setHandshakeAuth, type Client, type Command } from '../internals.ts';
 
+/*
+ * After a lost connection, ioredis authenticates with its options, and forgets an `AUTH` that the application has sent.
+ * The new connection must have the user and the database of the lost one before any of the application's commands runs.
+ *
+ * That user may lack the permission for `SELECT`, so the handshake becomes:
+ *
+ *   SELECT (the "early" one, as the resolver's user) -> AUTH -> SELECT (ioredis' own, whose NOPERM is then ignored)
+ */
+
 interface EarlySelect {
   /** Set when the server has accepted it. */
   database?: number;
@@ -37,6 +46,7 @@ export function selectBeforeAuth(client: Client, command: Command): void {
   const early = condition && earlySelects.get(condition);
   if (!early || client.status !== 'connect') return;
   if (early === 'due') {
+    // `sendSelect()` calls this function again through `sendCommand()`. Without the entry, that call returns at once.
     earlySelects.delete(condition);
     earlySelects.set(condition, sendSelect(client, command, acceptedDatabases.get(client) ?? 0));
   } else if (command.name === 'select') {

@@ -3,6 +3,16 @@ import { commandInfo, impliesNoEffect, inDoubtError, isServerControl } from '@sw
 import { queueFirst, takeInFlight, type Client, type Command, type QueuedCommand } from '../internals.ts';
 import { limitResends } from './resend-limit.ts';
 
+/*
+ * When a connection closes, ioredis moves the commands without a reply to `prevCommandQueue`, and treats them all alike.
+ * The stream knows how many of them, counted from the end, have had no effect:
+ *
+ *   prevCommandQueue: [ may have run ... | stream.unsent ... ]    offlineQueue: [ issued later ... ]
+ *
+ * Each must be resent in its order, or rejected. A write that may have run keeps that mark through all resends, so that a
+ * later refusal is reported as `IN_DOUBT`.
+ */
+
 const possiblyRun = new WeakSet<Command>();
 
 /** ioredis keeps the queue of a lost connection through failed attempts, and emits `close` for each. */

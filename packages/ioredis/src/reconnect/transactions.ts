@@ -2,6 +2,12 @@ import { abortedTransactionMs, inDoubtError } from '@switchmaster/core/internal'
 import type { Client, Command } from '../internals.ts';
 import { mayHaveRun } from './in-flight.ts';
 
+/*
+ * A server forgets `WATCH` and `MULTI` with their connection, but ioredis sends the remaining commands on the next one.
+ * A command of a transaction is therefore written only to the connection that has its `MULTI`, and `EXEC` only to the one
+ * that has every `WATCH`. Elsewhere, `PING` or `DISCARD` takes its place, which keeps the replies in their order.
+ */
+
 /** Called each time a command is written to a connection. May change the command, or return what to write in its place. */
 export type Rewriter = (connection: object) => string | undefined;
 

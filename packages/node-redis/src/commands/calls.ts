@@ -2,6 +2,11 @@ import { withRemainingTimeout } from '@switchmaster/core/adapter';
 import { commandInfo, isServerControl } from '@switchmaster/core/internal';
 import type { Batch } from '../internals.ts';
 
+/*
+ * After a lost connection, `Resender` decides whether a call may be sent again, and the call decides what is left to send.
+ * A command that has had its reply is not repeated, and one that depends on the lost connection must not appear to succeed.
+ */
+
 export type Args = readonly unknown[];
 
 /** What had happened to a command when its connection was lost. */

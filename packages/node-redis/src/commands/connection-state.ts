@@ -4,6 +4,12 @@ import { isOrdinaryError, type Client, type Library } from '../library.ts';
 import { infoOf, unconfirmedReply, type Args, type Guard } from './calls.ts';
 import { isLost, Transaction, type Placement, type TransactionOwner } from './transaction.ts';
 
+/*
+ * node-redis treats `MULTI`, `WATCH` and `WAIT` from `sendCommand()` as ordinary commands, and continues on the next
+ * connection, where they no longer apply. A command joins this state when the application issues it, because it may leave
+ * the queue unsent. Its guard then protects it until it settles, even if the state has changed since.
+ */
+
 /** The state that the application's commands create on a connection, and that node-redis does not track reliably. */
 export class ConnectionState implements TransactionOwner {
   /** Whether the application has sent its own `AUTH`. */
