@@ -38,12 +38,7 @@ interface Condition {
 
 /** The members of a client that the adapter uses. ioredis 5 and 6 and iovalkey all have them. */
 export interface Client {
-  readonly options: object & {
-    readonly autoResendUnfulfilledCommands?: boolean | undefined;
-    readonly autoResubscribe?: boolean | undefined;
-    readonly enableOfflineQueue?: boolean | undefined;
-    readonly monitor?: boolean | undefined;
-  };
+  readonly options: object;
   status: string;
   readonly stream: { readonly writable: boolean };
   readonly condition: Condition | null;
@@ -68,6 +63,13 @@ export interface RedisClass {
     readonly parseOptions: (this: Client, ...args: unknown[]) => void;
     readonly setStatus: (this: Client, ...args: unknown[]) => void;
   };
+}
+
+type Flag = 'autoResendUnfulfilledCommands' | 'autoResubscribe' | 'enableOfflineQueue' | 'monitor';
+
+/** The options that the patches read. `Client` is a public type, so its `options` stay assignable to any options type. */
+export function optionsOf(client: Client): Partial<Record<Flag, boolean>> {
+  return client.options;
 }
 
 /** The commands that wait for the next connection. */

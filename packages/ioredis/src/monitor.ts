@@ -1,11 +1,11 @@
-import type { Client, Command } from './internals.ts';
+import { optionsOf, type Client, type Command } from './internals.ts';
 
 /**
  * Enters monitor mode as soon as the `OK` is parsed. ioredis does so a microtask later, and fails if a `MONITOR` line
  * arrives in the same chunk.
  */
 export function monitorAtOnce(client: Client, command: Command): void {
-  if (!client.options.monitor) return;
+  if (!optionsOf(client).monitor) return;
   const resolve = command.resolve.bind(command);
   command.resolve = (reply) => {
     client.status = 'monitoring';

@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events';
-import type { Client } from './internals.ts';
+import { optionsOf, type Client } from './internals.ts';
 import { outsideTransaction } from './reconnect/transactions.ts';
 
 /**
@@ -7,8 +7,8 @@ import { outsideTransaction } from './reconnect/transactions.ts';
  * `ready` and expects a new connection then. In RESP2, one that is still subscribed would reject the rest of its setup.
  */
 export function needsNewConnection(client: Client): boolean {
-  const { condition, options, commandQueue } = client;
-  if (options.autoResubscribe !== false || condition?.protocol === 3) return false;
+  const { condition, commandQueue } = client;
+  if (optionsOf(client).autoResubscribe !== false || condition?.protocol === 3) return false;
   const listens = (event: string): boolean => getEventListeners(client as never, event).length > 0;
   if (!listens('ready') && !listens('connect')) return false;
   const isSubscribing = commandQueue.toArray().some(({ command }) => /^[ps]?subscribe$/i.test(command.name));

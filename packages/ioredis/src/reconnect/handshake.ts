@@ -1,5 +1,6 @@
 import {
   offlineCommands,
+  optionsOf,
   sendToOfflineQueue,
   type Client,
   type Command,
@@ -38,8 +39,9 @@ export function heldSubscriptions(client: Client): Command[] {
 }
 
 /** Whether a handshake is running, and the library would not queue commands by itself. Only ioredis 6 has `handshake`. */
-function sendsDuringHandshake({ status, condition, options }: Client): boolean {
-  const hasQueue = options.enableOfflineQueue !== false;
+function sendsDuringHandshake(client: Client): boolean {
+  const { status, condition } = client;
+  const hasQueue = optionsOf(client).enableOfflineQueue !== false;
   return status === 'connect' && hasQueue && !!condition && !('handshake' in condition);
 }
 

@@ -1,6 +1,13 @@
 import type { FailoverStream } from '@switchmaster/core';
 import { commandInfo, impliesNoEffect, inDoubtError, isServerControl } from '@switchmaster/core/internal';
-import { queueFirst, takeInFlight, type Client, type Command, type QueuedCommand } from '../internals.ts';
+import {
+  optionsOf,
+  queueFirst,
+  takeInFlight,
+  type Client,
+  type Command,
+  type QueuedCommand,
+} from '../internals.ts';
 import { limitResends } from './resend-limit.ts';
 
 /*
@@ -24,7 +31,8 @@ const settledQueues = new WeakSet<object>();
  * and the others are rejected with `IN_DOUBT`.
  */
 export function settleInFlight(client: Client): void {
-  const { options, stream, prevCommandQueue: queue } = client;
+  const options = optionsOf(client);
+  const { stream, prevCommandQueue: queue } = client;
   if (!queue || settledQueues.has(queue)) return;
   settledQueues.add(queue);
   const { unsent = queue.length } = stream as Partial<FailoverStream>;
