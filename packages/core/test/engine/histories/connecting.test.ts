@@ -73,7 +73,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     open A2
       to A2: MULTI
     A2: +OK
-      to A2: GET, GET`,
+      to A2: GET`,
   ],
   [
     'a timeout closes a strict stream',
