@@ -51,9 +51,9 @@ const steps: Record<string, Step> = {
       driver.countMove({ isLossy: kind !== undefined, wasMasterDown: kind === 'down' });
     driver.dispatch({ type: 'move', connection: driver.connection(name) });
   },
-  /** `promote A B 20`: a move from A, for which the resolver knows that B was promoted at the offset 20. */
-  promote(driver, name = '', host = '', offset) {
-    driver.countMove();
+  /** `promote A B 20 [lossy]`: a move from A, for which the resolver knows that B was promoted at the offset 20. */
+  promote(driver, name = '', host = '', offset, kind) {
+    driver.countMove({ isLossy: kind === 'lossy' });
     const position = { id: 'A', offset: Number(offset) };
     driver.moves = { ...driver.moves, promoted: { address: { host, port: 6379 }, position } };
     driver.dispatch({ type: 'move', connection: driver.connection(name) });

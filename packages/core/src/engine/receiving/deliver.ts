@@ -130,7 +130,7 @@ function updateSession(engine: Engine, exchange: Exchange, reply: Reply | Buffer
   if (isBlocking) engine.unblockedAt = engine.now;
   engine.session = nextSession(engine.session, appliedRequest(exchange), result);
   if (effect === 'write' && (result !== 'failed' || request.retry?.reply))
-    engine.unconfirmedWrites.acknowledged(engine.now);
+    engine.unconfirmedWrites.acknowledged(engine.now, exchange.offsets);
   if (kind === 'wait' && !session.transaction)
     engine.unconfirmedWrites.waited(request, Buffer.isBuffer(reply) ? reply : reply.toBuffer());
   if (kind === 'script' || kind === 'exec') updateScripts(engine, exchange);

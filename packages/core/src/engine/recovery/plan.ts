@@ -123,17 +123,18 @@ function dependsOnData({ sent: { command }, session }: Exchange): boolean {
   );
 }
 
-function wasReplicated({ reply, offsets }: Exchange, { promotedAt }: Evidence): boolean {
-  const end = reply?.isComplete ? offsets?.after : undefined;
+/** Whether the promoted node has the old master's replication stream up to `end`. */
+export function hasReached(promotedAt: History | undefined, end: History | undefined): boolean {
   return end !== undefined && end.id === promotedAt?.id && end.offset <= promotedAt.offset;
+}
+
+function wasReplicated({ reply, offsets }: Exchange, { promotedAt }: Evidence): boolean {
+  return reply?.isComplete === true && hasReached(promotedAt, offsets?.after);
 }
 
 /** The offset before a range also covers the commands that precede it, which may have no offsets of their own. */
 function lastBeforeReplicatedOffset(exchanges: readonly Exchange[], { promotedAt }: Evidence): number {
-  const range = exchanges.findLast(({ offsets }) => {
-    const start = offsets?.before;
-    return start !== undefined && start.id === promotedAt?.id && start.offset <= promotedAt.offset;
-  })?.offsets;
+  const range = exchanges.findLast(({ offsets }) => hasReached(promotedAt, offsets?.before))?.offsets;
   return range ? exchanges.findIndex(({ offsets }) => offsets === range) - 1 : -1;
 }
 

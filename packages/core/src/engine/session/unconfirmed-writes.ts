@@ -1,3 +1,4 @@
+import type { Offsets } from '../exchange.ts';
 import { argsOf, type Request } from '../protocol/request.ts';
 
 /**
@@ -12,6 +13,8 @@ export class UnconfirmedWrites {
   isLatestLost = false;
   /** When the client's latest write was acknowledged. `undefined` if it has none that a failover could lose. */
   acknowledgedAt: number | undefined;
+  /** The offsets around that write, if it has any. */
+  offsets: Offsets | undefined;
   /** Whether a write was acknowledged since the last `WAIT` that succeeded. */
   #hasUnconfirmed = false;
   /** The `WAIT` commands that fail, also when they are resent. */
@@ -20,7 +23,8 @@ export class UnconfirmedWrites {
   readonly #lostWrites = new WeakSet<Request>();
 
   /** Records that a write was acknowledged to the client. */
-  acknowledged(at: number): void {
+  acknowledged(at: number, offsets?: Offsets): void {
+    this.offsets = offsets;
     this.acknowledgedAt = at;
     this.#hasUnconfirmed = true;
   }

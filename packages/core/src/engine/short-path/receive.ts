@@ -63,7 +63,7 @@ function answerRuns(engine: Engine, { shortPath }: Connection, bytes: Buffer, en
       engine.answered += count;
     }
     from = to;
-    if (run.hasWrite) engine.unconfirmedWrites.acknowledged(engine.now);
+    if (run.hasWrite) engine.unconfirmedWrites.acknowledged(engine.now, run.offsets);
     run.answered += count;
     if (run.answered < run.commands) return;
     shortPath.runs.shift();

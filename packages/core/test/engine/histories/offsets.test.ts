@@ -58,6 +58,21 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: INCR a
       to A: INCR a`,
   ],
+  ...[
+    ['stays open if the new master has', 3, 'moved'],
+    ['closes if the new master lacks', 2, 'closed'],
+  ].map(([title, offset, result]): [string, TestOptions, string] => [
+    `after a move that the resolver could not prove lossless, a strict stream ${title} its last write`,
+    { inFlight: 'close' },
+    `${afterStall}
+    A: role(2)|:2|role(3)
+      to client: :2
+    promote A B ${offset} lossy
+      dial
+      close A
+    open B
+      ${result}`,
+  ]),
   [
     'INFO replaces a denied ROLE',
     {},
