@@ -5,7 +5,7 @@ import { isSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { GuardEvent } from '../topology/guard-event.ts';
 import { openNode } from '../nodes/node.ts';
 import type { Connection } from '../wire/connection.ts';
-import { authError } from '../auth/auth-errors.ts';
+import { authError } from '../wire/handshake-errors.ts';
 import { isAuthError } from '../wire/command.ts';
 import { failedLeaders, nextAction, nextPollAt } from './next-action.ts';
 import type { Decision, GuardContext } from './types.ts';

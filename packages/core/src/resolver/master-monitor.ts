@@ -25,7 +25,7 @@ import { emptyTopology, type Change, type Observation, type Topology } from '../
 import { NodeMonitors } from '../nodes/node-monitors.ts';
 import type { GuardSettings } from '../guard/types.ts';
 import { Readers } from '../nodes/readers.ts';
-import { CommandFallbacks } from '../auth/permissions.ts';
+import { CommandFallbacks } from '../wire/command-fallbacks.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { FailoverTrace } from './failover-trace.ts';

@@ -7,7 +7,7 @@ import type { SentinelEvent } from '../topology/events.ts';
 import { parseNotice } from '../topology/notices.ts';
 import { unknownName, type Report } from '../topology/sentinel-messages.ts';
 import type { Observation } from '../topology/topology.ts';
-import { CommandFallbacks } from '../auth/permissions.ts';
+import { CommandFallbacks } from '../wire/command-fallbacks.ts';
 import { endpointAt } from '../wire/dial.ts';
 import type { Command } from '../wire/command.ts';
 import type { Reply } from '../wire/resp/reply.ts';

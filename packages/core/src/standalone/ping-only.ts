@@ -1,6 +1,6 @@
 import { openNode, type NodeEndpoint } from '../nodes/node.ts';
 import type { Connection } from '../wire/connection.ts';
-import { CommandFallbacks } from '../auth/permissions.ts';
+import { CommandFallbacks } from '../wire/command-fallbacks.ts';
 
 /** Whether a server answers `PING`, but closes the connection at a command that it does not know, as twemproxy does. */
 export async function closesOnRole(endpoint: NodeEndpoint, signal: AbortSignal): Promise<boolean> {

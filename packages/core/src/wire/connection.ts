@@ -8,7 +8,7 @@ import { dial, describeEndpoint, describeTlsError, type Endpoint } from './dial.
 import { connectWithFallback } from './plain-text-fallback.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import { commandName, isAuthError, isUnsupportedOrDenied, isNoPasswordSet, type Command } from './command.ts';
-import { handshakeError, restriction, warnPasswordUnused } from '../auth/auth-errors.ts';
+import { handshakeError, restriction, warnPasswordUnused } from './handshake-errors.ts';
 import { redactDecoderError, redactServerText } from './redact.ts';
 import { isSentinelUser, recordSentinelUser } from '../auth/sentinel-users.ts';
 import { Decoder, type Sink } from './resp/decoder.ts';

@@ -4,7 +4,7 @@ import { formatAddress, type NodeAddress, type ServerKind } from '../address.ts'
 import { deadline } from '../clock.ts';
 import { markTransient, SwitchmasterError, toSentence } from '../errors.ts';
 import { lookupHost, LookupTimeoutError } from './lookup.ts';
-import { CommandFallbacks } from '../auth/permissions.ts';
+import { CommandFallbacks } from './command-fallbacks.ts';
 import { sharedReadBuffer } from './read-buffer.ts';
 import { secureContextOf } from './secure-context.ts';
 import type { CredentialsSource } from '../auth/credentials.ts';

@@ -1,9 +1,9 @@
 import { SwitchmasterError, toSentence } from '../errors.ts';
-import { originOf, urlOrigin } from './client-credentials.ts';
-import { authErrorCodes, commandName, isAuthError, type Command } from '../wire/command.ts';
-import { describeEndpoint, type Endpoint } from '../wire/dial.ts';
-import type { Query, Restriction } from './permissions.ts';
-import { ReplyError } from '../wire/resp/reply.ts';
+import { originOf, urlOrigin } from '../auth/client-credentials.ts';
+import { authErrorCodes, commandName, isAuthError, type Command } from './command.ts';
+import { describeEndpoint, type Endpoint } from './dial.ts';
+import type { Query, Restriction } from '../auth/permissions.ts';
+import { ReplyError } from './resp/reply.ts';
 
 const warnedKinds = new Set<Endpoint['kind']>();
 
