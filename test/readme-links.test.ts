@@ -15,10 +15,9 @@ function pack(name: string, readme: string, url: string | undefined): string[] {
   mkdirSync(cwd, { recursive: true });
   writeFileSync(join(copy, 'package.json'), JSON.stringify({ repository: url && { url } }));
   writeFileSync(join(cwd, 'README.md'), readme);
-  return ['absolute', 'relative'].map((form) => {
-    execFileSync(process.execPath, [join(root, 'scripts/readme-links.mjs'), form], { cwd });
-    return readFileSync(join(cwd, 'README.md'), 'utf8');
-  });
+  const args = [join(root, 'scripts/with-absolute-links.mjs'), 'cat', join(cwd, 'README.md')];
+  const packed = execFileSync(process.execPath, args, { cwd: copy, encoding: 'utf8' });
+  return [packed, readFileSync(join(cwd, 'README.md'), 'utf8')];
 }
 
 const unchanged = '[a](#b) [c](https://redis.io) `d[0](e)`\n```ts\nf[0](g);\n```\n';
@@ -38,7 +37,4 @@ test.each(readdirSync(join(root, 'packages')))('packing %s rewrites its links, a
   const [packed, restored] = pack(name, read('README.md'), site);
   expect(packed).not.toContain('](../');
   expect(restored).toBe(read('README.md'));
-  expect(read('package.json')).toMatch(
-    /"prepack": .*links.mjs absolute",\s+"postpack": .*links.mjs relative"/,
-  );
 });
