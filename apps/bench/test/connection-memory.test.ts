@@ -43,6 +43,7 @@ const sequences = [
   'subscribe news',
   'subscribe news#, unsubscribe news#',
   'reset',
+  'multi',
 ];
 
 const batches = 30;
