@@ -150,7 +150,7 @@ async function recoverFromStalls(
 ): Promise<void> {
   const deadline = performance.now() + stallMemoryMs;
   const stalled = new Set<Participant>();
-  for (const participant of all)
+  for (const participant of all.filter(({ name }) => clientSpec(name).kind === 'ours'))
     while (await recordsOffsets(participant, servers)) {
       stalled.add(participant);
       if (performance.now() > deadline) {
@@ -166,7 +166,8 @@ async function recordsOffsets({ loads, child }: Participant, servers: ServersByN
   for (const load of loads.filter(({ inFlight }) => inFlight === 1)) {
     const before = await servers[load.network].roleCalls();
     const { operations } = await child.call('run', load, 20);
-    if ((await servers[load.network].roleCalls()) - before >= operations) return true;
+    // The polls of idle resolvers add a few calls.
+    if ((await servers[load.network].roleCalls()) - before > operations + 2) return true;
   }
   return false;
 }
