@@ -1,15 +1,9 @@
-import {
-  eventually,
-  retryOnStall,
-  startCluster,
-  type Cluster,
-  type ClusterNode,
-} from '@switchmaster/testing';
+import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import { describe, expect, it } from 'vitest';
 import { encodePause } from '../src/guard/pause.ts';
 import { createResolver, type GuardOptions, type Resolver } from '../src/index.ts';
-import { assertNoLeaks, at, Recorder, within } from './support.ts';
+import { assertNoLeaks, Recorder, within } from './support.ts';
 
 assertNoLeaks();
 
@@ -82,34 +76,3 @@ describe.runIf(isRedis7OrLater)('a master that restarts from an old snapshot', (
     expect(events.guard.map(({ action }) => action)).not.toContain('elect');
   });
 });
-
-it('repoints the other replica after a crash, and keeps the new writes if the leader dies and the old master returns', () =>
-  retryOnStall(async () => {
-    await using cluster = await startServers({ appendonly: 'yes' });
-    await using resolver = await startGuard(cluster, {});
-    const { events } = new Recorder(resolver);
-    const old = await cluster.master();
-    await cluster.kill(old);
-    await eventually(() => expect(resolver.topology.master?.port).not.toBe(old.port), { intervalMs: 5 });
-    const promoted = at(
-      cluster.nodes.filter(({ port }) => port === resolver.topology.master?.port),
-      0,
-    );
-    const other = at(
-      cluster.nodes.filter((node) => node !== old && node !== promoted),
-      0,
-    );
-    await eventually(() => writeDurably(promoted, 'early', 1), { intervalMs: 5 });
-    const leader = events.guard.find(({ action }) => action === 'order')?.sentinel;
-    await cluster.kill(
-      at(
-        cluster.sentinelHandles.filter(({ port }) => port === leader?.port),
-        0,
-      ).address,
-    );
-    // Sentinel itself sends SLAVEOF.
-    expect(await other.command('INFO', 'commandstats')).toContain('cmdstat_replicaof');
-    await cluster.restart(old);
-    const master = await cluster.masterAfter(old);
-    expect.soft(await master.command('GET', 'early')).toBe('value');
-  }));

@@ -6,14 +6,12 @@ import type { GuardContext } from './types.ts';
 import { permissionProbes } from './queries.ts';
 import { DownAfterOverride } from './down-after-override.ts';
 import { OutageMonitor } from './outage-monitor.ts';
-import { Repointing, type Promotion } from './repointing.ts';
 
 /** Starts a failover of a dead master sooner than Sentinel would. Idle until the resolver loses the master. */
 export class Guard {
   readonly #context: GuardContext;
   readonly #downAfterOverride: DownAfterOverride;
   #outageMonitor: OutageMonitor | undefined;
-  #repointing: Repointing | undefined;
   /** The last process at the master's address that the guard has accepted. */
   #checked: { readonly master: NodeAddress; readonly runId: string | undefined } | undefined;
 
@@ -23,7 +21,7 @@ export class Guard {
   }
 
   /** Called after each topology update. The guard only acts on a master whose role had been verified. */
-  observe({ master, provisional }: Topology, observation: Observation): void {
+  observe({ master }: Topology, observation: Observation): void {
     if (observation.type === 'sentinel' && observation.view.state === 'connected') {
       this.#checkPermissions(observation.sentinel);
       if (!this.#outageMonitor) this.#restore([observation.sentinel]);
@@ -31,13 +29,6 @@ export class Guard {
     const monitor = this.#outageMonitor;
     if (monitor && (monitor.isOver || !master || !sameAddress(master, monitor.master))) {
       if (monitor.checkedRunId) this.#checked = { master: monitor.master, runId: monitor.checkedRunId };
-      if (master && provisional && !monitor.isOver)
-        this.#repointReplicas({
-          from: monitor.master,
-          to: master,
-          leader: provisional.leader,
-          since: monitor.since,
-        });
       this.#end();
       this.#restore(this.#context.sentinels().keys());
     }
@@ -58,12 +49,6 @@ export class Guard {
     this.#outageMonitor = new OutageMonitor(master, this.#context, this.#downAfterOverride, { cause, runId });
   }
 
-  #repointReplicas(promotion: Promotion): void {
-    if (this.#context.settings.dryRun) return;
-    this.#repointing?.close();
-    this.#repointing = new Repointing(this.#context, promotion);
-  }
-
   /** Reports a missing ACL permission now, instead of during an outage. */
   #checkPermissions(sentinel: string): void {
     this.#context.request(sentinel, permissionProbes()).catch((error: unknown) => {
@@ -78,7 +63,6 @@ export class Guard {
 
   close(): void {
     this.#end();
-    this.#repointing?.close();
     this.#downAfterOverride.close();
   }
 

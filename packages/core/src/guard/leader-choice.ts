@@ -1,4 +1,4 @@
-import { addressKey, type NodeAddress } from '../address.ts';
+import { addressKey } from '../address.ts';
 import { maxTimeoutMs } from '../clock.ts';
 import type { SentinelView, SentinelViews } from '../topology/consensus.ts';
 import { deferToSentinels, wait, type Decision } from './types.ts';
@@ -31,7 +31,7 @@ export function chooseLeader(
   const blocker = unfinishedFailover(outage, sentinels, now) ?? recentlyDeadLeader(outage, sentinels, now);
   if (blocker) return blocker;
   let leaderDeadline = outage.since + leaderTimeoutMs;
-  for (const [key, view] of inLeaderOrder(outage.master, sentinels)) {
+  for (const [key, view] of inLeaderOrder(outage, sentinels)) {
     const reply = outage.sentinels.get(key)?.reply;
     if (outage.failoverRequests.has(key)) {
       // Only a reply to a later query proves that the sentinel is not running the failover.
@@ -49,10 +49,7 @@ export function chooseLeader(
   return deferToSentinels('no-sentinel');
 }
 
-export function inLeaderOrder(
-  master: NodeAddress,
-  sentinels: SentinelViews,
-): (readonly [string, SentinelView])[] {
+function inLeaderOrder({ master }: Outage, sentinels: SentinelViews): (readonly [string, SentinelView])[] {
   const rank = ({ address, id = '~' }: SentinelView): string =>
     `${address.host === master.host ? 1 : 0} ${id}`;
   return [...sentinels].sort(([, a], [, b]) => (rank(a) < rank(b) ? -1 : 1));
@@ -101,6 +98,6 @@ function allReplicasReplied({ sentinels, replicas }: Outage, now: number): boole
 }
 
 /** The sentinel's host refuses connections, so its process is gone. */
-export function isDead({ state, error }: SentinelView): boolean {
+function isDead({ state, error }: SentinelView): boolean {
   return state === 'lost' && isConnectionRefused(error);
 }

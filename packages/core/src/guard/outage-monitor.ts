@@ -58,10 +58,6 @@ export class OutageMonitor {
     this.#poll();
   }
 
-  get since(): number {
-    return this.#outage.since;
-  }
-
   get isOver(): boolean {
     return this.#closing.signal.aborted;
   }

@@ -1,9 +1,8 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { SentinelViews } from '../topology/consensus.ts';
 import { nextActionAfterRestart } from './after-restart.ts';
 import { applyObservation, startOutage, type OutageObservation } from './outage.ts';
-import { parseReplicaState, type Liveness, type SentinelState } from './queries.ts';
-import { allFollow, mayRepoint, replacementElection } from './repointing-rules.ts';
+import { parseReplicaState, type SentinelState } from './queries.ts';
 import { lossOnResync, type InfoFields, type ResyncLoss } from './restarted-master.ts';
 
 type Fields = Record<string, string | number | undefined>;
@@ -128,43 +127,4 @@ it.each<[string, string, Situation]>([
   expect(typeof decision === 'string' ? decision : 'why' in decision ? decision.why : decision.do).toBe(
     expected,
   );
-});
-
-describe('repointing a replica', () => {
-  it.each<[string, boolean, Liveness, Fields, Fields]>([
-    ['after a crash', true, 'refused', {}, {}],
-    ['if the old master is back', false, 'responds', {}, {}],
-    ['if the old master may only hang', false, 'silent', {}, {}],
-    ['if it is still connected', false, 'refused', {}, { master_link_status: 'up' }],
-    ['if it has more data', false, 'refused', {}, { slave_repl_offset: 101 }],
-    ['if it has another history', false, 'refused', {}, { master_replid: 'other' }],
-    ['before the promotion', false, 'refused', { role: 'slave' }, {}],
-    ['without min-replicas-to-write', false, 'refused', { min_slaves_good_slaves: undefined }, {}],
-  ])('%s: %s', (_, expected, oldMaster, promoted, other) => {
-    const others = [replica({ slave_repl_offset: 100, ...other })];
-    expect(mayRepoint(oldMaster, { promoted: master(promoted), others })).toBe(expected);
-  });
-
-  it('repeats the failover only if every replica follows the promoted one', () => {
-    const following = replica({ master_link_status: 'up', master_replid: 'new' });
-    const sets = [[following], [following, replica({ master_link_status: 'up' })], []];
-    expect(sets.map((others) => allFollow({ promoted: master(), others }))).toEqual([true, false, false]);
-  });
-
-  it.each<[string, Partial<SentinelState>, object | undefined]>([
-    [
-      'in a later epoch than its own',
-      { vote: { id: 's1', epoch: 5 } },
-      { key: 's2', id: 's2', epoch: 7, votesNeeded: 2 },
-    ],
-    ['unless a failover is in progress', { isFailingOver: true }, undefined],
-    ['unless the promotion is known', { master: node('b') }, undefined],
-    ['unless a majority is missing', { known: 5 }, undefined],
-  ])('replaces a lost leader %s', (_, more, expected) => {
-    const replies = new Map([
-      ['s2', state()],
-      ['s3', state(more)],
-    ]);
-    expect(replacementElection(node('a'), sentinels, replies)).toEqual(expected);
-  });
 });
