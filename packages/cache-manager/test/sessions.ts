@@ -72,7 +72,10 @@ export class Visitors {
   async #visit(id: string): Promise<void> {
     const at = performance.now();
     const session = await this.#keyv.get<Session>(id);
-    if (!session) return void this.#loggedOut.add(id);
+    if (!session) {
+      this.#loggedOut.add(id);
+      return;
+    }
     await this.#save(id, { ...session, visits: session.visits + 1 });
     this.#visits++;
     this.#longestMs = Math.max(this.#longestMs, performance.now() - at);

@@ -57,13 +57,18 @@ export class PrivateListener {
   #accept(socket: Socket): void {
     this.#connections.set(socket, undefined);
     socket.on('error', () => {}).on('close', () => this.#connections.delete(socket));
-    if (!this.#owner.requiresSecret) return void this.#connect(socket);
+    if (!this.#owner.requiresSecret) {
+      this.#connect(socket);
+      return;
+    }
     let received = '';
     const authenticate = (chunk: Buffer): void => {
       received += chunk.toString('latin1');
       const [command, hello, password = ''] = greeting.exec(received) ?? [];
-      if (command === undefined || !this.#accepts(password))
-        return void (received.length > maxGreetingBytes && socket.destroy());
+      if (command === undefined || !this.#accepts(password)) {
+        if (received.length > maxGreetingBytes) socket.destroy();
+        return;
+      }
       socket.off('data', authenticate).setTimeout(0);
       const relay = this.#connect(socket);
       const own = greetingFor(hello !== undefined, this.#owner.credentials());

@@ -207,7 +207,10 @@ export class ProtectedConnection {
     const later = (this.#pending = new PendingOperations());
     await started.untilIdle();
     if (this.#options.journal.size > 0 || this.#lossDetector.hasUncheckedDeletes) await this.#replayNow();
-    if (later.wasUsed) return void setImmediate(() => void this.close());
+    if (later.wasUsed) {
+      setImmediate(() => void this.close());
+      return;
+    }
     this.#phase = 'closed';
     this.#attempt++;
     clearTimeout(this.#timer);

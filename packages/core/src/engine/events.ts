@@ -1,7 +1,7 @@
 import type { NodeAddress } from '../address.ts';
 import type { ReplyCheckFacts } from '../connection/reply-check.ts';
 import type { SwitchmasterError } from '../errors.ts';
-import type { History } from '../topology/replication.ts';
+import type { ReplicationPosition } from '../topology/replication.ts';
 import type { TopologySnapshot } from '../topology/snapshot.ts';
 import type { Credentials } from '../auth/credentials.ts';
 import type { Connection, Peer } from './connection.ts';
@@ -91,7 +91,7 @@ export interface Moves {
 /** A node, and how far it had got in its former master's replication stream when it was promoted. */
 export interface PromotedNode {
   readonly address: NodeAddress;
-  readonly position: History;
+  readonly position: ReplicationPosition;
 }
 
 /** What an engine can look up about the deployment and the event loop. */

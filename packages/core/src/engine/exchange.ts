@@ -1,5 +1,5 @@
 import type { PollMark } from '../event-loop/poll-clock.ts';
-import type { History } from '../topology/replication.ts';
+import type { ReplicationPosition } from '../topology/replication.ts';
 import { other, type Header } from './protocol/header.ts';
 import type { Request } from './protocol/request.ts';
 import type { Result, Session } from './session/session.ts';
@@ -15,8 +15,8 @@ export interface Batch {
 
 /** The master's replication offset before and after some commands. Each is set when the master has reported it. */
 export interface Offsets {
-  before: History | undefined;
-  after: History | undefined;
+  before: ReplicationPosition | undefined;
+  after: ReplicationPosition | undefined;
 }
 
 /** The result of the `WAIT` that follows durable writes. */

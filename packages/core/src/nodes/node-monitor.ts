@@ -97,7 +97,10 @@ export class NodeMonitor {
     this.#report({ role, peer: this.#connection?.peer, roundTripMs, askedAt: startedAt });
     // The callback may have started another poll, or closed this monitor.
     if (this.#closing.signal.aborted || this.#isPolling) return;
-    if (this.#hasWantedPoll()) return void this.#poll();
+    if (this.#hasWantedPoll()) {
+      void this.#poll();
+      return;
+    }
     const wait = this.#rate === 'idle' ? afterIo : after;
     this.#cancel = wait(this.#delayMs(), () => void this.#poll());
   }

@@ -227,14 +227,14 @@ export class MasterMonitor {
   /** Runs on every `ROLE` reply, before a client gets the socket. */
   #verify(endpoint: Endpoint, role: NodeRole): void {
     const { address } = endpoint;
-    const t = this.#topology;
-    const instance = isMaster(t, address) ? role.instance : undefined;
-    if (isForeignNode(t, address, role)) {
+    const topology = this.#topology;
+    const instance = isMaster(topology, address) ? role.instance : undefined;
+    if (isForeignNode(topology, address, role)) {
       // The server was accepted earlier, when it looked like a restart of the master.
-      if (instance && !isNewInstance(t, instance)) this.#destroySockets(address);
+      if (instance && !isNewInstance(topology, instance)) this.#destroySockets(address);
       throw foreignNodeError(endpoint);
     }
-    if (instance && role.kind === 'master' && isNewInstance(t, instance))
+    if (instance && role.kind === 'master' && isNewInstance(topology, instance))
       this.observe({ type: 'role', address, role });
   }
 

@@ -205,7 +205,10 @@ export class SentinelLinks implements SentinelSet {
 
   #refresh(entry: SentinelEntry, name: string): void {
     if (entry.state !== 'connected') return;
-    if (entry.pendingQueries.has(name)) return void entry.pendingQueries.set(name, 'again');
+    if (entry.pendingQueries.has(name)) {
+      entry.pendingQueries.set(name, 'again');
+      return;
+    }
     entry.pendingQueries.set(name, 'once');
     void this.#query(entry, name).finally(() => {
       const again = entry.pendingQueries.get(name) === 'again';

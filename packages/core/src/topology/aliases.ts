@@ -8,21 +8,21 @@ import type { Topology } from './topology.ts';
  */
 
 /** Updates the aliases after the node at `address` has replied. */
-export function learnAlias(t: Topology, address: NodeAddress): Topology {
-  const report = t.roles.get(addressKey(address));
+export function learnAlias(topology: Topology, address: NodeAddress): Topology {
+  const report = topology.roles.get(addressKey(address));
   // The host name or IP address may be reassigned to another node.
-  if (report?.kind !== 'master') return removeAliases(t, address);
-  const duplicate = [...t.roles.values()].find(
+  if (report?.kind !== 'master') return removeAliases(topology, address);
+  const duplicate = [...topology.roles.values()].find(
     (one) => one !== report && one.kind === 'master' && one.peer !== undefined && one.peer === report.peer,
   );
-  if (duplicate === undefined) return t;
-  const isInUse = t.master !== undefined && sameAddress(t.master, address);
+  if (duplicate === undefined) return topology;
+  const isInUse = topology.master !== undefined && sameAddress(topology.master, address);
   const [alias, canonical] = isInUse ? [duplicate.address, address] : [address, duplicate.address];
-  const aliases = new Map(t.aliases).set(addressKey(alias), canonical);
-  const sentinels = [...t.sentinels].map(
+  const aliases = new Map(topology.aliases).set(addressKey(alias), canonical);
+  const sentinels = [...topology.sentinels].map(
     ([key, view]) => [key, { ...view, report: view.report && resolveAliases(aliases, view.report) }] as const,
   );
-  return { ...t, aliases, sentinels: new Map(sentinels) };
+  return { ...topology, aliases, sentinels: new Map(sentinels) };
 }
 
 /** Replaces each alias in a report with the node's canonical address. */
@@ -43,9 +43,9 @@ export function resolveAliases<R extends Report>(aliases: Topology['aliases'], r
   };
 }
 
-function removeAliases(t: Topology, address: NodeAddress): Topology {
+function removeAliases(topology: Topology, address: NodeAddress): Topology {
   const involves = ([alias, canonical]: readonly [string, NodeAddress]): boolean =>
     alias === addressKey(address) || sameAddress(canonical, address);
-  const kept = [...t.aliases].filter((one) => !involves(one));
-  return kept.length === t.aliases.size ? t : { ...t, aliases: new Map(kept) };
+  const kept = [...topology.aliases].filter((one) => !involves(one));
+  return kept.length === topology.aliases.size ? topology : { ...topology, aliases: new Map(kept) };
 }

@@ -11,10 +11,10 @@ import type { Topology } from './topology.ts';
 const clientKillMs = 100;
 
 /** The earliest time for a move or the first discovery; `-Infinity` if there is nothing to wait for. */
-export function earliestMoveAt(t: Topology): number {
-  const failover = activeFailover(t);
-  const { holdTimeoutMs } = t.settings;
+export function earliestMoveAt(topology: Topology): number {
+  const failover = activeFailover(topology);
+  const { holdTimeoutMs } = topology.settings;
   if (failover === undefined || holdTimeoutMs === undefined) return -Infinity;
-  if (!t.sentinels.get(failover.leader)?.report?.isCoordinated) return -Infinity;
+  if (!topology.sentinels.get(failover.leader)?.report?.isCoordinated) return -Infinity;
   return Math.min((failover.confirmedAt ?? Infinity) + clientKillMs, failover.since + holdTimeoutMs);
 }

@@ -49,143 +49,164 @@ export function decide(topology: Topology, now: number, emit: Emit): Topology {
 }
 
 /** Confirms a provisional move once a majority of the reachable sentinels agrees, and adopts their config epoch. */
-const confirmProvisional: Rule = (t) => {
-  const reporting = reportingSentinels(t.sentinels);
-  const ours = reportedMasters(t.sentinels).find((one) => t.master && sameAddress(one.address, t.master));
-  if (ours === undefined) return t;
+const confirmProvisional: Rule = (topology) => {
+  const reporting = reportingSentinels(topology.sentinels);
+  const ours = reportedMasters(topology.sentinels).find(
+    (one) => topology.master && sameAddress(one.address, topology.master),
+  );
+  if (ours === undefined) return topology;
   const agreed = ours.supporters.length * 2 > reporting.length;
-  const reset = t.verified && ours.supporters.length >= majorityOf(voters(t.sentinels).length);
-  const configEpoch = reset || ours.configEpoch > t.configEpoch ? ours.configEpoch : t.configEpoch;
-  return { ...t, configEpoch, provisional: agreed ? undefined : t.provisional };
+  const reset = topology.verified && ours.supporters.length >= majorityOf(voters(topology.sentinels).length);
+  const configEpoch =
+    reset || ours.configEpoch > topology.configEpoch ? ours.configEpoch : topology.configEpoch;
+  return { ...topology, configEpoch, provisional: agreed ? undefined : topology.provisional };
 };
 
 /** Moves back to the majority's master if the leader aborted the failover, or disconnected before announcing it. */
-const undoProvisional: Rule = (t, now, emit) => {
-  const previous = undoTarget(t);
-  if (previous === undefined || t.provisional === undefined) return t;
-  const due = t.provisional.aborted || now >= provisionalSince(t, t.provisional) + announcementTimeoutMs;
-  if (!due || !hasFreshMasterRole(t, previous.address, now)) return t;
+const undoProvisional: Rule = (topology, now, emit) => {
+  const previous = undoTarget(topology);
+  if (previous === undefined || topology.provisional === undefined) return topology;
+  const due =
+    topology.provisional.aborted ||
+    now >= provisionalSince(topology, topology.provisional) + announcementTimeoutMs;
+  if (!due || !hasFreshMasterRole(topology, previous.address, now)) return topology;
   // The reachable sentinels may be a minority. They can move clients back, but must not lower the epoch.
-  const configEpoch = Math.max(t.configEpoch, previous.configEpoch);
-  return move({ ...t, configEpoch }, previous.address, 'undone', undefined, now, emit);
+  const configEpoch = Math.max(topology.configEpoch, previous.configEpoch);
+  return move({ ...topology, configEpoch }, previous.address, 'undone', undefined, now, emit);
 };
 
 /**
  * Moves as soon as the candidate reports the role `master`, about a second before the announcement. If another
  * sentinel may demote the candidate again, or the leader may be stopped, the move waits for the announcement.
  */
-const followPromotion: Rule = (t, now, emit) => {
-  const failover = activeFailover(t);
-  if (t.settings.switchOn === 'announcement' || !failover || failover.leaderLost) return t;
-  if (!isPromoted(t, failover) || !hasFreshMasterRole(t, failover.candidate, now)) return t;
+const followPromotion: Rule = (topology, now, emit) => {
+  const failover = activeFailover(topology);
+  if (topology.settings.switchOn === 'announcement' || !failover || failover.leaderLost) return topology;
+  if (!isPromoted(topology, failover) || !hasFreshMasterRole(topology, failover.candidate, now))
+    return topology;
   // If the node's role cannot be queried, only the announcement counts.
-  const role = t.roles.get(addressKey(failover.candidate));
-  if (role?.kind === 'master' && role.detail === 'nothing') return t;
+  const role = topology.roles.get(addressKey(failover.candidate));
+  if (role?.kind === 'master' && role.detail === 'nothing') return topology;
   // With holds disabled, waiting would send writes to the old master until the announcement.
-  if (t.settings.holdTimeoutMs !== undefined && mayBeDemotedAgain(t, failover)) return t;
-  if (now < needsOtherSentinelUntil(t)) return t;
-  return move(t, failover.candidate, 'promotion', provisionalOn(t, failover.leader, now), now, emit);
+  if (topology.settings.holdTimeoutMs !== undefined && mayBeDemotedAgain(topology, failover)) return topology;
+  if (now < needsOtherSentinelUntil(topology)) return topology;
+  return move(
+    topology,
+    failover.candidate,
+    'promotion',
+    provisionalOn(topology, failover.leader, now),
+    now,
+    emit,
+  );
 };
 
 /** Moves to the master with the highest config epoch, once that node confirms its role. */
-const followAnnouncement: Rule = (t, now, emit) => {
-  const best = announced(t, now);
-  if (best === undefined || !hasFreshMasterRole(t, best.address, now)) return t;
-  if (isKnownOnlyToLeader(t, best) && now < needsOtherSentinelUntil(t)) return t;
-  const agreed = best.supporters.length * 2 > reportingSentinels(t.sentinels).length;
-  const provisional = agreed ? undefined : provisionalOn(t, best.supporters[0] ?? '', now);
-  const reason = t.provisional ? 'undone' : 'announcement';
-  return move({ ...t, configEpoch: best.configEpoch }, best.address, reason, provisional, now, emit);
+const followAnnouncement: Rule = (topology, now, emit) => {
+  const best = announced(topology, now);
+  if (best === undefined || !hasFreshMasterRole(topology, best.address, now)) return topology;
+  if (isKnownOnlyToLeader(topology, best) && now < needsOtherSentinelUntil(topology)) return topology;
+  const agreed = best.supporters.length * 2 > reportingSentinels(topology.sentinels).length;
+  const provisional = agreed ? undefined : provisionalOn(topology, best.supporters[0] ?? '', now);
+  const reason = topology.provisional ? 'undone' : 'announcement';
+  return move({ ...topology, configEpoch: best.configEpoch }, best.address, reason, provisional, now, emit);
 };
 
 /** Follows a manual `REPLICAOF` that bypassed the sentinels: the demoted node reports its new master. */
-const followDemotion: Rule = (t, now, emit) => {
-  const successor = successorOf(t);
-  return successor && hasFreshMasterRole(t, successor, now)
-    ? move(t, successor, 'demotion', undefined, now, emit)
-    : t;
+const followDemotion: Rule = (topology, now, emit) => {
+  const successor = successorOf(topology);
+  return successor && hasFreshMasterRole(topology, successor, now)
+    ? move(topology, successor, 'demotion', undefined, now, emit)
+    : topology;
 };
 
 const moveRules: readonly Rule[] = [followPromotion, followAnnouncement, followDemotion];
 
-const followNewMaster: Rule = (t, now, emit) => {
-  if (t.master === undefined) return mayDiscover(t, now) ? discover(t, now, emit) : t;
-  return now < earliestMoveAt(t) ? t : moveRules.reduce((current, rule) => rule(current, now, emit), t);
+const followNewMaster: Rule = (topology, now, emit) => {
+  if (topology.master === undefined)
+    return mayDiscover(topology, now) ? discover(topology, now, emit) : topology;
+  return now < earliestMoveAt(topology)
+    ? topology
+    : moveRules.reduce((current, rule) => rule(current, now, emit), topology);
 };
 
 /**
  * Adopts the first master as a resolver would that had been running all along: with the config epoch that preceded a
  * failover in progress, and without forgetting that failover.
  */
-const discover: Rule = (t, now, emit) => {
-  const [best, rival] = reportedMasters(t.sentinels);
-  const current = resumeFailover({ ...t, configEpoch: best?.configEpoch ?? 0 }, now);
+const discover: Rule = (topology, now, emit) => {
+  const [best, rival] = reportedMasters(topology.sentinels);
+  const current = resumeFailover({ ...topology, configEpoch: best?.configEpoch ?? 0 }, now);
   const promoted = followPromotion(current, now, emit);
   if (promoted.master) return promoted;
-  const adopted = followAnnouncement({ ...t, configEpoch: rival?.configEpoch ?? 0 }, now, emit);
-  if (adopted.master === undefined) return t;
-  const { failover, failoverStart } = t;
-  const resumed = resumeFailover({ ...adopted, failover, failoverStart, phases: t.phases }, now);
+  const adopted = followAnnouncement({ ...topology, configEpoch: rival?.configEpoch ?? 0 }, now, emit);
+  if (adopted.master === undefined) return topology;
+  const { failover, failoverStart } = topology;
+  const resumed = resumeFailover({ ...adopted, failover, failoverStart, phases: topology.phases }, now);
   return resumed.failover || resumed.failoverStart ? resumed : adopted;
 };
 
 /** Discards a failover whose leader disconnected, or whose abort event was missed. */
-const expireFailover: Rule = (t, now) => {
-  const failover = t.failover;
-  if (failover === undefined || t.master === undefined) return t;
-  const isOver = leaderReportsNoFailover(t, failover);
+const expireFailover: Rule = (topology, now) => {
+  const failover = topology.failover;
+  if (failover === undefined || topology.master === undefined) return topology;
+  const isOver = leaderReportsNoFailover(topology, failover);
   const isOverdue = failover.leaderLost && now >= failover.since + announcementTimeoutMs;
-  if (!(isOver || isOverdue) || !isReportedByMajority(t, t.master) || !hasFreshMasterRole(t, t.master, now))
-    return t;
-  return { ...t, failover: undefined, cancelReason: 'confirmed' };
+  if (
+    !(isOver || isOverdue) ||
+    !isReportedByMajority(topology, topology.master) ||
+    !hasFreshMasterRole(topology, topology.master, now)
+  )
+    return topology;
+  return { ...topology, failover: undefined, cancelReason: 'confirmed' };
 };
 
 /** A leader selects the candidate within two ticks of winning the election. */
 const selectionTimeoutMs = 1000;
 
-const expireFailoverStart: Rule = (t, now) =>
-  t.failoverStart && now >= t.failoverStart.at + selectionTimeoutMs
-    ? { ...t, failoverStart: undefined, cancelReason: 'confirmed' }
-    : t;
+const expireFailoverStart: Rule = (topology, now) =>
+  topology.failoverStart && now >= topology.failoverStart.at + selectionTimeoutMs
+    ? { ...topology, failoverStart: undefined, cancelReason: 'confirmed' }
+    : topology;
 
-const updateMinority: Rule = (t, now, emit) => {
-  const all = voters(t.sentinels);
+const updateMinority: Rule = (topology, now, emit) => {
+  const all = voters(topology.sentinels);
   const reachable = all.filter(isReachable).length;
   // Sentinels that are discovered during a partition get a grace period, which must not end the minority state.
-  const minority = t.minority ? reachable < majorityOf(all.length) : minoritySince(t) <= now;
-  if (minority !== t.minority) emit({ type: 'minority', minority, reachable, known: all.length });
-  return { ...t, minority };
+  const minority = topology.minority ? reachable < majorityOf(all.length) : minoritySince(topology) <= now;
+  if (minority !== topology.minority) emit({ type: 'minority', minority, reachable, known: all.length });
+  return { ...topology, minority };
 };
 
-const updatePromotableReplicas: Rule = (t) => {
-  const promotableReplicas = countPromotableReplicas(t);
-  return promotableReplicas === t.promotableReplicas ? t : { ...t, promotableReplicas };
+const updatePromotableReplicas: Rule = (topology) => {
+  const promotableReplicas = countPromotableReplicas(topology);
+  return promotableReplicas === topology.promotableReplicas ? topology : { ...topology, promotableReplicas };
 };
 
 /** Reports a loss once the replication histories of the old and the new master are known. */
-const reportLoss: Rule = (t, _, emit) => {
-  const { masterChange, master } = t;
-  if (masterChange === undefined || master === undefined || masterChange.loss?.isFinal) return t;
-  const loss = lossOf(t, masterChange);
+const reportLoss: Rule = (topology, _, emit) => {
+  const { masterChange, master } = topology;
+  if (masterChange === undefined || master === undefined || masterChange.loss?.isFinal) return topology;
+  const loss = lossOf(topology, masterChange);
   const known = masterChange.loss;
-  if (loss === undefined) return t;
+  if (loss === undefined) return topology;
   if (!known || known.bytes !== loss.bytes || known.isFinal !== loss.isFinal)
     emit({ type: 'loss', from: masterChange.from, to: master, loss });
-  else if (known.countedThrough === loss.countedThrough) return t;
-  return { ...t, masterChange: { ...masterChange, loss } };
+  else if (known.countedThrough === loss.countedThrough) return topology;
+  return { ...topology, masterChange: { ...masterChange, loss } };
 };
 
 /** Removes the roles of nodes that are no longer polled. */
-const pruneRoles: Rule = (t, now) => {
-  const monitored = new Set(pollTargets(t, now).map(({ address }) => addressKey(address)));
-  const kept = [...t.roles].filter(([key]) => monitored.has(key));
-  return kept.length === t.roles.size ? t : { ...t, roles: new Map(kept) };
+const pruneRoles: Rule = (topology, now) => {
+  const monitored = new Set(pollTargets(topology, now).map(({ address }) => addressKey(address)));
+  const kept = [...topology.roles].filter(([key]) => monitored.has(key));
+  return kept.length === topology.roles.size ? topology : { ...topology, roles: new Map(kept) };
 };
 
-const updateUnusableReadNodes: Rule = (t, now) => {
-  const unfit = unusableReadNodes(t, now);
-  const isSame = unfit.length === t.unfit.length && unfit.every((one, index) => one === t.unfit[index]);
-  return isSame ? t : { ...t, unfit };
+const updateUnusableReadNodes: Rule = (topology, now) => {
+  const unfit = unusableReadNodes(topology, now);
+  const isSame =
+    unfit.length === topology.unfit.length && unfit.every((one, index) => one === topology.unfit[index]);
+  return isSame ? topology : { ...topology, unfit };
 };
 
 const rules: readonly Rule[] = [
@@ -206,25 +227,28 @@ const rules: readonly Rule[] = [
 ];
 
 function move(
-  t: Topology,
+  topology: Topology,
   to: NodeAddress,
   reason: MoveReason,
   provisional: Provisional | undefined,
   now: number,
   emit: Emit,
 ): Topology {
-  const promotion = promotionOf(t, to);
-  const phases = phasesAtMove(t, promotion, now);
-  const hasAllWrites = hasAllWritesOfDemotedMaster(t, to);
+  const promotion = promotionOf(topology, to);
+  const phases = phasesAtMove(topology, promotion, now);
+  const hasAllWrites = hasAllWritesOfDemotedMaster(topology, to);
   const proof = {
-    replicatedThrough: hasAllWrites ? Infinity : replicatedThrough(t, to),
+    replicatedThrough: hasAllWrites ? Infinity : replicatedThrough(topology, to),
     hasAllWrites,
-    heldSince: t.hold?.heldSince,
+    heldSince: topology.hold?.heldSince,
   };
-  emit({ type: 'move', from: t.master, to, reason, phases, promotion, ...proof });
-  const formerMasters = [...t.formerMasters, ...(t.master ? [{ address: t.master, since: now }] : [])];
+  emit({ type: 'move', from: topology.master, to, reason, phases, promotion, ...proof });
+  const formerMasters = [
+    ...topology.formerMasters,
+    ...(topology.master ? [{ address: topology.master, since: now }] : []),
+  ];
   const moved: Topology = {
-    ...t,
+    ...topology,
     master: to,
     masterInstance: undefined,
     offsets: noOffsets,
@@ -235,48 +259,50 @@ function move(
     hold: undefined,
     holdCauses: [],
     shortage: undefined,
-    masterChange: t.master && masterChangeOf(t, t.master, to, now),
+    masterChange: topology.master && masterChangeOf(topology, topology.master, to, now),
     formerMasters: formerMasters.filter((one) => !sameAddress(one.address, to)),
-    abandoned: reason === 'undone' || reason === 'demotion' ? t.master : undefined,
+    abandoned: reason === 'undone' || reason === 'demotion' ? topology.master : undefined,
     phases,
   };
-  const role = t.roles.get(addressKey(to));
+  const role = topology.roles.get(addressKey(to));
   return role?.kind === 'master' ? recordMasterInstance(moved, to, role, now, emit) : moved;
 }
 
-function masterChangeOf(t: Topology, from: NodeAddress, to: NodeAddress, now: number): MasterChange {
-  const role = t.roles.get(addressKey(to));
+function masterChangeOf(topology: Topology, from: NodeAddress, to: NodeAddress, now: number): MasterChange {
+  const role = topology.roles.get(addressKey(to));
   const replication = role?.kind === 'master' ? role : {};
-  const { hasOldMasterSurvived } = promotionOf(t, to);
+  const { hasOldMasterSurvived } = promotionOf(topology, to);
   return { from, since: now, replication, loss: undefined, hasOldMasterSurvived };
 }
 
-function provisionalOn(t: Topology, leader: string, now: number): Provisional {
-  return { leader, leaderLost: false, aborted: false, since: now, epochBefore: t.configEpoch };
+function provisionalOn(topology: Topology, leader: string, now: number): Provisional {
+  return { leader, leaderLost: false, aborted: false, since: now, epochBefore: topology.configEpoch };
 }
 
 /** When `step()` must run next even without an observation; `Infinity` if never. */
-export function nextDeadline(t: Topology, now: number): number {
-  const heartbeatAt = nextHeartbeatAt(t);
-  return Math.min(nextTimeout(t, now), heartbeatAt > now ? heartbeatAt : Infinity);
+export function nextDeadline(topology: Topology, now: number): number {
+  const heartbeatAt = nextHeartbeatAt(topology);
+  return Math.min(nextTimeout(topology, now), heartbeatAt > now ? heartbeatAt : Infinity);
 }
 
 /** When the outcome of a rule can next change without an observation. */
-export function nextTimeout(t: Topology, now: number): number {
+export function nextTimeout(topology: Topology, now: number): number {
   const due = [
-    t.master ? Infinity : discoveryDueAt(t),
-    t.hold?.until ?? Infinity,
-    t.provisional ? provisionalSince(t, t.provisional) + announcementTimeoutMs : Infinity,
-    t.failover ? t.failover.since + announcementTimeoutMs : Infinity,
-    t.failover ? promotionDueAt(t, t.failover) : Infinity,
-    t.failover ? candidatePollDueAt(t, t.failover) : Infinity,
-    t.failoverStart ? t.failoverStart.at + selectionTimeoutMs : Infinity,
-    earliestMoveAt(t),
-    needsOtherSentinelUntil(t),
-    nextHoldAt(t),
-    t.shortage ? t.shortage.since + fewReplicasMs : Infinity,
-    restartReportDueAt(t),
-    t.minority ? Infinity : minoritySince(t),
+    topology.master ? Infinity : discoveryDueAt(topology),
+    topology.hold?.until ?? Infinity,
+    topology.provisional
+      ? provisionalSince(topology, topology.provisional) + announcementTimeoutMs
+      : Infinity,
+    topology.failover ? topology.failover.since + announcementTimeoutMs : Infinity,
+    topology.failover ? promotionDueAt(topology, topology.failover) : Infinity,
+    topology.failover ? candidatePollDueAt(topology, topology.failover) : Infinity,
+    topology.failoverStart ? topology.failoverStart.at + selectionTimeoutMs : Infinity,
+    earliestMoveAt(topology),
+    needsOtherSentinelUntil(topology),
+    nextHoldAt(topology),
+    topology.shortage ? topology.shortage.since + fewReplicasMs : Infinity,
+    restartReportDueAt(topology),
+    topology.minority ? Infinity : minoritySince(topology),
   ];
   return Math.min(...due.filter((at) => at > now));
 }

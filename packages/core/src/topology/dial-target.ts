@@ -12,12 +12,12 @@ import type { Topology } from './topology.ts';
  * `undefined` before any master is reported, and during a hold. The exception is the hold for a replaced master,
  * during which connection attempts should fail with the new master's error.
  */
-export function dialTarget(t: Topology, now: number): NodeAddress | undefined {
-  if (t.hold) return t.hold.id === replacedId ? announced(t, now)?.address : undefined;
-  if (t.master === undefined && !mayDiscover(t, now)) return standaloneNode(t);
+export function dialTarget(topology: Topology, now: number): NodeAddress | undefined {
+  if (topology.hold) return topology.hold.id === replacedId ? announced(topology, now)?.address : undefined;
+  if (topology.master === undefined && !mayDiscover(topology, now)) return standaloneNode(topology);
   // Reports from before the move may still name the old master.
-  if (t.verified && t.master) return t.master;
-  return announced(t, now)?.address ?? t.master ?? standaloneNode(t);
+  if (topology.verified && topology.master) return topology.master;
+  return announced(topology, now)?.address ?? topology.master ?? standaloneNode(topology);
 }
 
 /** Without Sentinel, falls back to the first address in the `nodes` option. */
@@ -27,8 +27,8 @@ function standaloneNode({ settings, sentinels }: Topology): NodeAddress | undefi
 }
 
 /** Why no sentinel reports a master. `undefined` if one does, or if replies are still pending. */
-export function noMasterError(name: string, t: Topology): SwitchmasterError | undefined {
-  const isReported = t.settings.standalone === true || reportedMasters(t.sentinels).length > 0;
-  const isPendingReply = t.hold !== undefined || [...t.sentinels.values()].some(isPending);
-  return isReported || isPendingReply ? undefined : diagnose(name, t);
+export function noMasterError(name: string, topology: Topology): SwitchmasterError | undefined {
+  const isReported = topology.settings.standalone === true || reportedMasters(topology.sentinels).length > 0;
+  const isPendingReply = topology.hold !== undefined || [...topology.sentinels.values()].some(isPending);
+  return isReported || isPendingReply ? undefined : diagnose(name, topology);
 }

@@ -18,13 +18,13 @@ export const maxPolledReplicas = 8;
 const pollReplicasAfterMs = 50;
 
 /** Whether enough is known to adopt the first master. */
-export function mayDiscover(t: Topology, now: number): boolean {
-  if (now < earliestMoveAt(t)) return false;
-  if (now >= discoveryDueAt(t)) return true;
-  if (t.settings.onMinority === 'hold' && !mayDecide(t.sentinels)) return false;
-  if ([...t.sentinels.values()].some((view) => isAwaited(t, view))) return false;
-  return watchedReplicas(t, now).every(
-    (replica) => t.roles.has(addressKey(replica)) || isReportedDown(t, replica),
+export function mayDiscover(topology: Topology, now: number): boolean {
+  if (now < earliestMoveAt(topology)) return false;
+  if (now >= discoveryDueAt(topology)) return true;
+  if (topology.settings.onMinority === 'hold' && !mayDecide(topology.sentinels)) return false;
+  if ([...topology.sentinels.values()].some((view) => isAwaited(topology, view))) return false;
+  return watchedReplicas(topology, now).every(
+    (replica) => topology.roles.has(addressKey(replica)) || isReportedDown(topology, replica),
   );
 }
 
@@ -37,17 +37,21 @@ export function discoveryDueAt({ firstReportAt = Infinity, settings }: Topology)
  * The replicas that are polled because a sentinel could promote one without this process receiving its events. A
  * promoted replica closes its connections, so the promotion is noticed at once.
  */
-export function watchedReplicas(t: Topology, now: number): Replica[] {
-  const isEarly = t.master === undefined && now < (t.firstReportAt ?? Infinity) + pollReplicasAfterMs;
-  const isMissing = (view: SentinelView): boolean => !isReachable(view) && !(isEarly && isAwaited(t, view));
-  const missesEvents = lacksPubSub(t) || voters(t.sentinels).some(isMissing);
-  return missesEvents && !t.settings.standalone ? replicasOf(t).slice(0, maxPolledReplicas) : [];
+export function watchedReplicas(topology: Topology, now: number): Replica[] {
+  const isEarly =
+    topology.master === undefined && now < (topology.firstReportAt ?? Infinity) + pollReplicasAfterMs;
+  const isMissing = (view: SentinelView): boolean =>
+    !isReachable(view) && !(isEarly && isAwaited(topology, view));
+  const missesEvents = lacksPubSub(topology) || voters(topology.sentinels).some(isMissing);
+  return missesEvents && !topology.settings.standalone
+    ? replicasOf(topology).slice(0, maxPolledReplicas)
+    : [];
 }
 
 /** Whether a sentinel's first reply is pending, and the other sentinels do not report it as unresponsive. */
-function isAwaited(t: Topology, view: SentinelView): boolean {
+function isAwaited(topology: Topology, view: SentinelView): boolean {
   if (!isPending(view)) return false;
-  const rows = reportingSentinels(t.sentinels)
+  const rows = reportingSentinels(topology.sentinels)
     .flatMap(([, { peers }]) => peers)
     .filter(({ id, address }) => id === view.id || addressKey(address) === addressKey(view.address));
   return rows.length === 0 || rows.some(({ isUnresponsive }) => !isUnresponsive);

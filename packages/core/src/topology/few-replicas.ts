@@ -34,39 +34,49 @@ type MasterReport = RoleReport & { readonly kind: 'master'; readonly replicas: n
 type Emit = (change: Change) => void;
 
 /** Records a `NOREPLICAS` error from the master. If `INFO` is denied, nothing else reveals the setting. */
-export function recordRefusal(t: Topology, now: number, emit: Emit): Topology {
-  const master = masterReport(t);
-  if (master === undefined) return t;
-  return { ...t, shortage: { ...(t.shortage ?? beginShortage(master, now, emit)), refusedAt: now } };
+export function recordRefusal(topology: Topology, now: number, emit: Emit): Topology {
+  const master = masterReport(topology);
+  if (master === undefined) return topology;
+  return {
+    ...topology,
+    shortage: { ...(topology.shortage ?? beginShortage(master, now, emit)), refusedAt: now },
+  };
 }
 
 /** Decides whether writes wait for a replica, and reports a wait that has reached its limit. */
-export function updateShortage(t: Topology, now: number, emit: Emit): Topology {
-  const master = masterReport(t);
-  const known = master && (t.shortage ?? (needsFirstReplica(master) && beginShortage(master, now, emit)));
-  if (!master || !known) return t.lacksReplicas ? { ...t, lacksReplicas: false } : t;
+export function updateShortage(topology: Topology, now: number, emit: Emit): Topology {
+  const master = masterReport(topology);
+  const known =
+    master && (topology.shortage ?? (needsFirstReplica(master) && beginShortage(master, now, emit)));
+  if (!master || !known) return topology.lacksReplicas ? { ...topology, lacksReplicas: false } : topology;
   if (master.replicas < known.replicas) emit(refreshReports);
   const joinedAt = master.replicas > known.replicas ? now : known.joinedAt;
   const shortage = { ...known, replicas: master.replicas, joinedAt };
   if (now >= shortage.since + fewReplicasMs)
-    return { ...t, lacksReplicas: false, shortage: afterLimit(t, master, shortage, now, emit) };
-  const lacksReplicas = shouldWait(t, master, shortage, now);
-  return { ...t, lacksReplicas, shortage: lacksReplicas ? { ...shortage, stage: 'awaited' } : shortage };
+    return { ...topology, lacksReplicas: false, shortage: afterLimit(topology, master, shortage, now, emit) };
+  const lacksReplicas = shouldWait(topology, master, shortage, now);
+  return {
+    ...topology,
+    lacksReplicas,
+    shortage: lacksReplicas ? { ...shortage, stage: 'awaited' } : shortage,
+  };
 }
 
 /** Whether the wait for a replica has reached its limit, and the master still rejects writes. */
-export function isReplicaOverdue(t: Topology): boolean {
-  const master = masterReport(t);
+export function isReplicaOverdue(topology: Topology): boolean {
+  const master = masterReport(topology);
   return (
-    master !== undefined && t.shortage?.stage === 'overdue' && rejectsWrites(master, t.shortage, t.decidedAt)
+    master !== undefined &&
+    topology.shortage?.stage === 'overdue' &&
+    rejectsWrites(master, topology.shortage, topology.decidedAt)
   );
 }
 
 /** The replicas that may have stopped. A poll shows that long before the sentinels mark them as down. */
-export function doubtfulReplicas(t: Topology): NodeAddress[] {
-  if (t.shortage === undefined) return [];
-  return replicasOf(t)
-    .filter((replica) => isReportedExcluded(t, replica) && !isReportedDown(t, replica))
+export function doubtfulReplicas(topology: Topology): NodeAddress[] {
+  if (topology.shortage === undefined) return [];
+  return replicasOf(topology)
+    .filter((replica) => isReportedExcluded(topology, replica) && !isReportedDown(topology, replica))
     .slice(0, maxPolledReplicas);
 }
 
@@ -79,15 +89,15 @@ export function readOnlyMaster({ master, verified, hold }: Topology): NodeAddres
  * The master, if it has lacked replicas since it was discovered. Applications await `master()` with a timeout when they
  * start, and must be able to start while only reads work.
  */
-export function readOnlyFirstMaster(t: Topology): NodeAddress | undefined {
-  const { masterChange, shortage, phases } = t;
+export function readOnlyFirstMaster(topology: Topology): NodeAddress | undefined {
+  const { masterChange, shortage, phases } = topology;
   const isFromStart =
     !masterChange && shortage && shortage.since < (phases.movedAt ?? -Infinity) + firstInfoMs;
-  return isFromStart ? readOnlyMaster(t) : undefined;
+  return isFromStart ? readOnlyMaster(topology) : undefined;
 }
 
-function masterReport(t: Topology): MasterReport | undefined {
-  const role = t.master && t.roles.get(addressKey(t.master));
+function masterReport(topology: Topology): MasterReport | undefined {
+  const role = topology.master && topology.roles.get(addressKey(topology.master));
   return role?.kind === 'master' && role.replicas !== undefined
     ? { ...role, replicas: role.replicas }
     : undefined;
@@ -98,16 +108,21 @@ function beginShortage({ replicas }: MasterReport, now: number, emit: Emit): Rep
   return { stage: 'noticed', since: now, replicas, joinedAt: -Infinity, refusedAt: -Infinity };
 }
 
-function shouldWait(t: Topology, master: MasterReport, shortage: ReplicaShortage, now: number): boolean {
+function shouldWait(
+  topology: Topology,
+  master: MasterReport,
+  shortage: ReplicaShortage,
+  now: number,
+): boolean {
   const { since, joinedAt, refusedAt } = shortage;
   if (!rejectsWrites(master, shortage, now)) return false;
   const retryAt = refusedAt === since ? refusedAt : refusedAt + retryMs;
   if (master.replicas > 0 && master.at >= retryAt) return false;
-  return now < joinedAt + joiningMs || isReplicaExpected(t, master);
+  return now < joinedAt + joiningMs || isReplicaExpected(topology, master);
 }
 
 function afterLimit(
-  t: Topology,
+  topology: Topology,
   master: MasterReport,
   shortage: ReplicaShortage,
   now: number,
@@ -122,7 +137,7 @@ function afterLimit(
   // A write that is being retried must not start another limit, whatever the last poll shows.
   if (now < refusedAt + refusalValidMs.withReplicas) return shortage;
   // A client that writes rarely must not wait for the same replica again.
-  const isStillMissing = joinedAt < since + fewReplicasMs && isReplicaExpected(t, master);
+  const isStillMissing = joinedAt < since + fewReplicasMs && isReplicaExpected(topology, master);
   return stage === 'overdue' && isStillMissing ? shortage : undefined;
 }
 
@@ -139,16 +154,19 @@ function rejectsWrites(master: MasterReport, { joinedAt, refusedAt }: ReplicaSho
 }
 
 /** Whether a node is up that is not yet a replica of the master. A node's own reply overrides the sentinels. */
-function isReplicaExpected(t: Topology, { replicas }: MasterReport): boolean {
+function isReplicaExpected(topology: Topology, { replicas }: MasterReport): boolean {
   const isUp = (address: NodeAddress, isReportedUp: boolean): boolean => {
-    const role = t.roles.get(addressKey(address));
+    const role = topology.roles.get(addressKey(address));
     return role ? role.kind !== 'unreachable' : isReportedUp;
   };
   // Until the sentinels have switched, they do not list the old master as a replica.
   const isOldMasterUp =
-    t.formerMasters.some(({ address }) => isUp(address, false)) ||
-    reportingSentinels(t.sentinels).some(
-      ([, { master, isMasterDown }]) => master && !isMaster(t, master) && isUp(master, !isMasterDown),
+    topology.formerMasters.some(({ address }) => isUp(address, false)) ||
+    reportingSentinels(topology.sentinels).some(
+      ([, { master, isMasterDown }]) => master && !isMaster(topology, master) && isUp(master, !isMasterDown),
     );
-  return isOldMasterUp || replicasOf(t).filter((one) => isUp(one, !isReportedDown(t, one))).length > replicas;
+  return (
+    isOldMasterUp ||
+    replicasOf(topology).filter((one) => isUp(one, !isReportedDown(topology, one))).length > replicas
+  );
 }

@@ -11,22 +11,26 @@ const maxGapMs = 2 * heartbeatMs;
  * before the resolver has seen the promotion, and traffic would return to a replaced master. The same goes for
  * discovery, since applications often stall while they start.
  */
-export function discountStall(t: Topology, now: number): Topology {
-  const gapMs = now - t.decidedAt;
-  if (!canTimeOut(t) || gapMs <= maxGapMs) return { ...t, decidedAt: now };
-  const holdCauses = t.holdCauses.map((cause) =>
-    cause.until > t.decidedAt ? { ...cause, since: cause.since + gapMs, until: cause.until + gapMs } : cause,
+export function discountStall(topology: Topology, now: number): Topology {
+  const gapMs = now - topology.decidedAt;
+  if (!canTimeOut(topology) || gapMs <= maxGapMs) return { ...topology, decidedAt: now };
+  const holdCauses = topology.holdCauses.map((cause) =>
+    cause.until > topology.decidedAt
+      ? { ...cause, since: cause.since + gapMs, until: cause.until + gapMs }
+      : cause,
   );
-  const firstReportAt = isDiscovering(t) ? (t.firstReportAt ?? 0) + gapMs : t.firstReportAt;
-  return { ...t, holdCauses, firstReportAt, decidedAt: now };
+  const firstReportAt = isDiscovering(topology)
+    ? (topology.firstReportAt ?? 0) + gapMs
+    : topology.firstReportAt;
+  return { ...topology, holdCauses, firstReportAt, decidedAt: now };
 }
 
-export function nextHeartbeatAt(t: Topology): number {
-  return canTimeOut(t) ? t.decidedAt + heartbeatMs : Infinity;
+export function nextHeartbeatAt(topology: Topology): number {
+  return canTimeOut(topology) ? topology.decidedAt + heartbeatMs : Infinity;
 }
 
-function canTimeOut(t: Topology): boolean {
-  return (t.hold !== undefined && t.hold.until !== Infinity) || isDiscovering(t);
+function canTimeOut(topology: Topology): boolean {
+  return (topology.hold !== undefined && topology.hold.until !== Infinity) || isDiscovering(topology);
 }
 
 function isDiscovering({ master, firstReportAt, decidedAt, settings }: Topology): boolean {

@@ -13,12 +13,12 @@ import type { Failover, Topology } from './topology.ts';
  * `hold.leadMs` plus the time that the candidate took to catch up. If the candidate has not caught up yet, the hold
  * starts halfway between the selection and the promotion.
  */
-export function holdDueAt(t: Topology, failover: Failover): number {
+export function holdDueAt(topology: Topology, failover: Failover): number {
   const { leader, since, inSyncAt } = failover;
-  if (!isMasterHealthy(t) || t.hold?.reason === 'failover') return since;
-  const latest = promotionDueAt(t, failover) - t.settings.holdLeadMs;
+  if (!isMasterHealthy(topology) || topology.hold?.reason === 'failover') return since;
+  const latest = promotionDueAt(topology, failover) - topology.settings.holdLeadMs;
   const catchUpMs = inSyncAt === undefined ? (latest - since) / 2 : inSyncAt - since;
-  return Math.max(since, latest - Math.max(catchUpMs, replicationDelayMs(t, leader)));
+  return Math.max(since, latest - Math.max(catchUpMs, replicationDelayMs(topology, leader)));
 }
 
 /**
@@ -26,11 +26,11 @@ export function holdDueAt(t: Topology, failover: Failover): number {
  * The hold is then timed from `+try-failover`, which comes at least two sentinel ticks before the promotion. Returns
  * `Infinity` if the latency is low enough.
  */
-export function earlyHoldDueAt(t: Topology): number {
-  const { failoverStart } = t;
-  if (failoverStart === undefined || !isMasterHealthy(t)) return Infinity;
-  const marginMs = t.settings.holdLeadMs + replicationDelayMs(t, failoverStart.leader);
-  const isSelectionInTime = oneWayLatencyMs(t, failoverStart.leader) + marginMs <= minTickMs;
+export function earlyHoldDueAt(topology: Topology): number {
+  const { failoverStart } = topology;
+  if (failoverStart === undefined || !isMasterHealthy(topology)) return Infinity;
+  const marginMs = topology.settings.holdLeadMs + replicationDelayMs(topology, failoverStart.leader);
+  const isSelectionInTime = oneWayLatencyMs(topology, failoverStart.leader) + marginMs <= minTickMs;
   return isSelectionInTime ? Infinity : failoverStart.at + minTimeToPromotionMs - marginMs;
 }
 
@@ -39,11 +39,11 @@ export function earlyHoldDueAt(t: Topology): number {
  * `REPLICAOF NO ONE`. The master's round trip plus half of the leader's would suffice. The full round trip is used as a
  * margin, because only the shortest round trips are measured.
  */
-function replicationDelayMs(t: Topology, leader: string): number {
-  const master = t.master && t.roles.get(addressKey(t.master));
-  return (master?.roundTripMs ?? 0) + 2 * oneWayLatencyMs(t, leader);
+function replicationDelayMs(topology: Topology, leader: string): number {
+  const master = topology.master && topology.roles.get(addressKey(topology.master));
+  return (master?.roundTripMs ?? 0) + 2 * oneWayLatencyMs(topology, leader);
 }
 
-function isMasterHealthy(t: Topology): boolean {
-  return t.verified && currentPhases(t).downAt === undefined;
+function isMasterHealthy(topology: Topology): boolean {
+  return topology.verified && currentPhases(topology).downAt === undefined;
 }

@@ -24,13 +24,17 @@ import type { Change, Failover, HoldCause, Topology } from './topology.ts';
 const promotionReasons: ReadonlySet<HoldReason> = new Set(['failover', 'announced']);
 
 /** Holds traffic while there is a cause whose timeout has not expired, and releases it otherwise. */
-export function holdOrRelease(t: Topology, now: number, emit: (change: Change) => void): Topology {
-  const { hold, master } = t;
-  if (master === undefined) return t;
-  const causes = currentHoldCauses(t, master, now);
+export function holdOrRelease(topology: Topology, now: number, emit: (change: Change) => void): Topology {
+  const { hold, master } = topology;
+  if (master === undefined) return topology;
+  const causes = currentHoldCauses(topology, master, now);
   const cause = causes.find(({ until }) => until > now);
-  const next = { ...t, holdCauses: [...causes, ...retainedCauses(t, causes)] };
-  if (t.failover && needsCandidateReports(t, t.failover) && wasHeldFor(next, t.failover)) {
+  const next = { ...topology, holdCauses: [...causes, ...retainedCauses(topology, causes)] };
+  if (
+    topology.failover &&
+    needsCandidateReports(topology, topology.failover) &&
+    wasHeldFor(next, topology.failover)
+  ) {
     emit({ type: 'ask', sentinel: undefined });
   }
   // This hold has no timeout, so the application needs an error that explains the wait.
@@ -38,117 +42,132 @@ export function holdOrRelease(t: Topology, now: number, emit: (change: Change) =
   const awaitsPromotion = causes.some(({ reason, until }) => until > now && promotionReasons.has(reason));
   if (cause && hold) return { ...next, hold: { ...cause, heldSince: hold.heldSince, awaitsPromotion } };
   if (cause) {
-    emit({ type: 'hold', reason: cause.reason, master, candidate: t.failover?.candidate });
+    emit({ type: 'hold', reason: cause.reason, master, candidate: topology.failover?.candidate });
     // Waiting for replicas does not begin a failover.
-    const phases = cause.reason === 'few-replicas' ? t.phases : { ...currentPhases(t), heldAt: now };
+    const phases =
+      cause.reason === 'few-replicas' ? topology.phases : { ...currentPhases(topology), heldAt: now };
     return { ...next, hold: { ...cause, heldSince: now, awaitsPromotion }, phases };
   }
   if (hold) {
-    const reason = releaseReason(t, now >= hold.until);
+    const reason = releaseReason(topology, now >= hold.until);
     emit({ type: 'release', reason, master, heldMs: now - hold.heldSince });
   }
   return { ...next, hold: undefined };
 }
 
 /** When the next hold for a failover is due; `Infinity` if there is none. */
-export function nextHoldAt(t: Topology): number {
-  if (t.hold || t.master === undefined || t.settings.holdTimeoutMs === undefined) return Infinity;
-  const failover = activeFailover(t);
-  if (failover) return wasHeldFor(t, failover) ? Infinity : holdDueAt(t, failover);
-  return t.holdCauses.some(({ reason }) => reason === 'failover') ? Infinity : earlyHoldDueAt(t);
+export function nextHoldAt(topology: Topology): number {
+  if (topology.hold || topology.master === undefined || topology.settings.holdTimeoutMs === undefined)
+    return Infinity;
+  const failover = activeFailover(topology);
+  if (failover) return wasHeldFor(topology, failover) ? Infinity : holdDueAt(topology, failover);
+  return topology.holdCauses.some(({ reason }) => reason === 'failover')
+    ? Infinity
+    : earlyHoldDueAt(topology);
 }
 
 /** The id of the hold cause for a master that the sentinels have replaced. */
 export const replacedId = 'announced replaced';
 
 /** The causes for a hold, in order of precedence. */
-function currentHoldCauses(t: Topology, master: NodeAddress, now: number): HoldCause[] {
-  const { holdTimeoutMs, onMinority } = t.settings;
+function currentHoldCauses(topology: Topology, master: NodeAddress, now: number): HoldCause[] {
+  const { holdTimeoutMs, onMinority } = topology.settings;
   const causes: HoldCause[] = [];
   const add = (reason: HoldReason, key: string, limitMs: number, from = now): void => {
     const id = `${reason} ${key}`;
-    const since = t.holdCauses.find((one) => one.id === id)?.since ?? from;
+    const since = topology.holdCauses.find((one) => one.id === id)?.since ?? from;
     causes.push({ reason, id, since, until: since + limitMs });
   };
-  const successor = announced(t, now);
-  if (t.minority && onMinority === 'hold') add('minority', '', Infinity);
+  const successor = announced(topology, now);
+  if (topology.minority && onMinority === 'hold') add('minority', '', Infinity);
   if (holdTimeoutMs !== undefined) {
-    if (t.provisional?.leaderLost) {
+    if (topology.provisional?.leaderLost) {
       // Only a sentinel can confirm or undo the move, so the hold needs a timeout if none is reachable.
-      const limitMs = [...t.sentinels.values()].some(isReachable) ? Infinity : holdTimeoutMs;
-      add('leader-lost', `${addressKey(master)} ${provisionalSince(t, t.provisional)}`, limitMs);
+      const limitMs = [...topology.sentinels.values()].some(isReachable) ? Infinity : holdTimeoutMs;
+      add(
+        'leader-lost',
+        `${addressKey(master)} ${provisionalSince(topology, topology.provisional)}`,
+        limitMs,
+      );
     }
-    const failoverKey = dueFailoverKey(t, now);
+    const failoverKey = dueFailoverKey(topology, now);
     if (failoverKey !== undefined) add('failover', failoverKey, holdTimeoutMs);
-    if (successor && successor.configEpoch > t.configEpoch) {
+    if (successor && successor.configEpoch > topology.configEpoch) {
       add('announced', `${addressKey(successor.address)} ${successor.configEpoch}`, holdTimeoutMs);
     }
-    if (isDemoted(t)) add('demoted', addressKey(master), holdTimeoutMs);
+    if (isDemoted(topology)) add('demoted', addressKey(master), holdTimeoutMs);
     // This hold outlasts `hold.timeoutMs`, because the master would reject the writes.
-    if (t.lacksReplicas && t.shortage)
-      add('few-replicas', `${t.shortage.since}`, fewReplicasMs, t.shortage.since);
+    if (topology.lacksReplicas && topology.shortage)
+      add('few-replicas', `${topology.shortage.since}`, fewReplicasMs, topology.shortage.since);
   }
-  if (isReplaced(t, successor)) add('announced', 'replaced', Infinity);
+  if (isReplaced(topology, successor)) add('announced', 'replaced', Infinity);
   return causes;
 }
 
 /** Whether a majority has replaced our master, so that writes to it would be lost. */
-function isReplaced(t: Topology, successor: ReportedMaster | undefined): boolean {
-  if (t.settings.standalone) return false;
-  const isOutvoted = reportedMasters(t.sentinels).some(
+function isReplaced(topology: Topology, successor: ReportedMaster | undefined): boolean {
+  if (topology.settings.standalone) return false;
+  const isOutvoted = reportedMasters(topology.sentinels).some(
     ({ address, configEpoch }) =>
-      configEpoch > t.configEpoch && !isMaster(t, address) && isReportedByMajority(t, address),
+      configEpoch > topology.configEpoch &&
+      !isMaster(topology, address) &&
+      isReportedByMajority(topology, address),
   );
-  if (isOutvoted && t.settings.holdTimeoutMs !== undefined) return true;
-  if (successor === undefined || !(isOutvoted || hasMajorityWithoutEpoch(t, successor))) return false;
+  if (isOutvoted && topology.settings.holdTimeoutMs !== undefined) return true;
+  if (successor === undefined || !(isOutvoted || hasMajorityWithoutEpoch(topology, successor))) return false;
   // Hold only if the new master has failed its role check. Normally the check passes, and clients move within one round
   // trip.
-  const role = t.roles.get(addressKey(successor.address));
-  return (role !== undefined && role.kind !== 'master') || t.hold !== undefined;
+  const role = topology.roles.get(addressKey(successor.address));
+  return (role !== undefined && role.kind !== 'master') || topology.hold !== undefined;
 }
 
 /**
  * Whether a majority reports this master, regardless of config epochs. Epochs are unusable if `SENTINEL MASTER` is
  * denied, or after the sentinels were recreated.
  */
-function hasMajorityWithoutEpoch(t: Topology, { address, supporters }: ReportedMaster): boolean {
+function hasMajorityWithoutEpoch(topology: Topology, { address, supporters }: ReportedMaster): boolean {
   // Sentinels keep reporting a master that was demoted manually.
-  if (t.abandoned && sameAddress(t.abandoned, address)) return false;
-  return supporters.length >= majorityOf(voters(t.sentinels).length);
+  if (topology.abandoned && sameAddress(topology.abandoned, address)) return false;
+  return supporters.length >= majorityOf(voters(topology.sentinels).length);
 }
 
-function dueFailoverKey(t: Topology, now: number): string | undefined {
-  const failover = activeFailover(t);
-  if (failover) return wasHeldFor(t, failover) || now >= holdDueAt(t, failover) ? keyOf(failover) : undefined;
-  const key = `start ${t.failoverStart?.at ?? ''}`;
-  return t.hold?.id === `failover ${key}` || now >= earlyHoldDueAt(t) ? key : undefined;
+function dueFailoverKey(topology: Topology, now: number): string | undefined {
+  const failover = activeFailover(topology);
+  if (failover)
+    return wasHeldFor(topology, failover) || now >= holdDueAt(topology, failover)
+      ? keyOf(failover)
+      : undefined;
+  const key = `start ${topology.failoverStart?.at ?? ''}`;
+  return topology.hold?.id === `failover ${key}` || now >= earlyHoldDueAt(topology) ? key : undefined;
 }
 
 function keyOf({ candidate, since }: Failover): string {
   return `${addressKey(candidate)} ${since}`;
 }
 
-function wasHeldFor(t: Topology, failover: Failover): boolean {
-  return t.holdCauses.some(({ id }) => id === `failover ${keyOf(failover)}`);
+function wasHeldFor(topology: Topology, failover: Failover): boolean {
+  return topology.holdCauses.some(({ id }) => id === `failover ${keyOf(failover)}`);
 }
 
 /** Whether the sentinels still have to be queried about the candidate; see `mayBeDemotedAgain()`. */
-function needsCandidateReports(t: Topology, failover: Failover): boolean {
-  return failover.inSyncAt === undefined && !isPromotionSent(failover) && !wasHeldFor(t, failover);
+function needsCandidateReports(topology: Topology, failover: Failover): boolean {
+  return failover.inSyncAt === undefined && !isPromotionSent(failover) && !wasHeldFor(topology, failover);
 }
 
 /** Keeps causes that can reappear after a reconnect, so that their timeout does not start again. */
-function retainedCauses(t: Topology, causes: readonly HoldCause[]): HoldCause[] {
-  return t.holdCauses.filter(({ id, reason }) => mayRecur(t, reason) && causes.every((one) => one.id !== id));
+function retainedCauses(topology: Topology, causes: readonly HoldCause[]): HoldCause[] {
+  return topology.holdCauses.filter(
+    ({ id, reason }) => mayRecur(topology, reason) && causes.every((one) => one.id !== id),
+  );
 }
 
-function mayRecur(t: Topology, reason: HoldReason): boolean {
-  if (reason === 'failover') return t.failover !== undefined || t.failoverStart !== undefined;
-  return reason === 'announced' || (reason === 'demoted' && !t.verified);
+function mayRecur(topology: Topology, reason: HoldReason): boolean {
+  if (reason === 'failover') return topology.failover !== undefined || topology.failoverStart !== undefined;
+  return reason === 'announced' || (reason === 'demoted' && !topology.verified);
 }
 
-function releaseReason(t: Topology, expired: boolean): ReleaseReason {
+function releaseReason(topology: Topology, expired: boolean): ReleaseReason {
   if (expired) return 'deadline';
-  if (t.hold?.reason === 'minority') return 'majority';
-  return t.hold?.reason === 'failover' ? t.cancelReason : 'confirmed';
+  if (topology.hold?.reason === 'minority') return 'majority';
+  return topology.hold?.reason === 'failover' ? topology.cancelReason : 'confirmed';
 }

@@ -1,5 +1,5 @@
 import type { NodeRole } from './node-role.ts';
-import type { History, WriteCounters } from './replication.ts';
+import type { ReplicationPosition, WriteCounters } from './replication.ts';
 
 /*
  * A master's replication offset also grows without writes, through pings and Sentinel's hello messages. Only the write
@@ -17,7 +17,10 @@ export interface LastWrite {
   /** The node has been demoted, so no write can follow. */
   readonly isFinal: boolean;
   /** The latest poll. A node that restarts from a snapshot has its old replication ID, but not its last writes. */
-  readonly seen: WriteCounters & { readonly history: History; readonly runId: string | undefined };
+  readonly seen: WriteCounters & {
+    readonly history: ReplicationPosition;
+    readonly runId: string | undefined;
+  };
 }
 
 /** Updates the last write of a node with its reply. A reply without `INFO` changes nothing. */

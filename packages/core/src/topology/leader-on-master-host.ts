@@ -12,12 +12,12 @@ import type { Failover, Topology } from './topology.ts';
  * Until this time, a move needs the report of another sentinel than the leader; `-Infinity` if it does not. The wait
  * ends before the hold does, because traffic would otherwise return to the old master.
  */
-export function needsOtherSentinelUntil(t: Topology): number {
-  const failover = activeFailover(t);
-  const { holdTimeoutMs } = t.settings;
+export function needsOtherSentinelUntil(topology: Topology): number {
+  const failover = activeFailover(topology);
+  const { holdTimeoutMs } = topology.settings;
   if (failover === undefined || holdTimeoutMs === undefined) return -Infinity;
-  if (failover.leaderLost || leaderReportsNoFailover(t, failover)) return -Infinity;
-  return isPlanned(t, failover) && mayStopWithMaster(t, failover)
+  if (failover.leaderLost || leaderReportsNoFailover(topology, failover)) return -Infinity;
+  return isPlanned(topology, failover) && mayStopWithMaster(topology, failover)
     ? failover.since + holdTimeoutMs
     : -Infinity;
 }
@@ -32,31 +32,35 @@ export function isKnownOnlyToLeader(
 }
 
 /** A master that goes down during the failover is probably being stopped, so only an earlier outage counts. */
-function isPlanned(t: Topology, { since }: Failover): boolean {
-  return t.master === undefined || (currentPhases(t).downAt ?? Infinity) > since;
+function isPlanned(topology: Topology, { since }: Failover): boolean {
+  return topology.master === undefined || (currentPhases(topology).downAt ?? Infinity) > since;
 }
 
 /** Nobody stops a host after failing over to a replica on that same host. */
-function mayStopWithMaster(t: Topology, { leader, candidate }: Failover): boolean {
+function mayStopWithMaster(topology: Topology, { leader, candidate }: Failover): boolean {
   const master =
-    t.master ?? reportedMasters(t.sentinels).find(({ address }) => !sameAddress(address, candidate))?.address;
+    topology.master ??
+    reportedMasters(topology.sentinels).find(({ address }) => !sameAddress(address, candidate))?.address;
   if (master === undefined) return false;
-  const masterHosts = hostsOfNode(t, master);
+  const masterHosts = hostsOfNode(topology, master);
   const isMasterHost = (host: string): boolean => masterHosts.includes(host) && !isLoopback(host);
-  return hostsOfSentinel(t, leader).some(isMasterHost) && !hostsOfNode(t, candidate).some(isMasterHost);
+  return (
+    hostsOfSentinel(topology, leader).some(isMasterHost) &&
+    !hostsOfNode(topology, candidate).some(isMasterHost)
+  );
 }
 
 /** The announced host, and its IP address. Another port shows that `mapAddress` leads to a gateway instead. */
-function hostsOfNode(t: Topology, address: NodeAddress): string[] {
-  const [ip, port] = t.roles.get(addressKey(address))?.peer?.split(' ') ?? [];
+function hostsOfNode(topology: Topology, address: NodeAddress): string[] {
+  const [ip, port] = topology.roles.get(addressKey(address))?.peer?.split(' ') ?? [];
   return [address, ...(ip && Number(port) === address.port ? [{ host: ip }] : [])].map(hostKey);
 }
 
 /** The configured address may be that of a load balancer, so the addresses that its peers report count too. */
-function hostsOfSentinel(t: Topology, key: string): string[] {
-  const view = t.sentinels.get(key);
+function hostsOfSentinel(topology: Topology, key: string): string[] {
+  const view = topology.sentinels.get(key);
   if (view === undefined) return [];
-  const peers = reportingSentinels(t.sentinels).flatMap(([, report]) => report.peers);
+  const peers = reportingSentinels(topology.sentinels).flatMap(([, report]) => report.peers);
   return [view, ...peers.filter(({ id }) => id === view.id)].map(({ address }) => hostKey(address));
 }
 

@@ -9,10 +9,10 @@ import type { RoleReport, MasterChange, Topology } from './topology.ts';
  */
 
 /** The data lost in the last change of master; `undefined` until the old master has been polled again. */
-export function lossOf(t: Topology, change: MasterChange): Loss | undefined {
+export function lossOf(topology: Topology, change: MasterChange): Loss | undefined {
   const { from, since, replication, loss } = change;
-  const role = t.roles.get(addressKey(from));
-  const isFinal = !t.formerMasters.some(({ address }) => sameAddress(address, from));
+  const role = topology.roles.get(addressKey(from));
+  const isFinal = !topology.formerMasters.some(({ address }) => sameAddress(address, from));
   if (!isFinal && (role === undefined || role.at <= since)) return undefined;
   const lastWrite = role && currentLastWrite(role, change);
   const measured = lastWrite && measure(role, lastWrite, replication, loss);
@@ -21,8 +21,10 @@ export function lossOf(t: Topology, change: MasterChange): Loss | undefined {
 }
 
 /** Whether the master has been demoted, and the node `to` was promoted with all of its writes. */
-export function hasAllWritesOfDemotedMaster(t: Topology, to: NodeAddress): boolean {
-  const [old, fresh] = [t.master, to].map((address) => address && t.roles.get(addressKey(address)));
+export function hasAllWritesOfDemotedMaster(topology: Topology, to: NodeAddress): boolean {
+  const [old, fresh] = [topology.master, to].map(
+    (address) => address && topology.roles.get(addressKey(address)),
+  );
   if (old?.kind !== 'replica' || !old.lastWrite?.isFinal || fresh?.kind !== 'master') return false;
   const { seen, through } = old.lastWrite;
   return fresh.before?.id === seen.history.id && through <= fresh.before.offset;

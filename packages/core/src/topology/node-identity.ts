@@ -26,19 +26,23 @@ export function parseInstance(info: string, peer: string | undefined, now: numbe
  * A different run ID is not enough, because sentinels take up to 10 s to notice a restart. A process that started after
  * their last `INFO` is therefore accepted, unless they already report a restart that we have not connected to.
  */
-export function isForeignNode(t: Topology, address: NodeAddress, { kind, instance }: NodeRole): boolean {
+export function isForeignNode(
+  topology: Topology,
+  address: NodeAddress,
+  { kind, instance }: NodeRole,
+): boolean {
   const runId = instance?.runId;
   if (instance === undefined || runId === undefined) return false;
-  const all = reportedRunIds(t);
+  const all = reportedRunIds(topology);
   // `mapAddress` may send readers to a load balancer in front of all replicas.
   if (kind === 'replica' && all.some((one) => one.runId === runId)) return false;
-  const known = isMaster(t, address) ? t.masterInstance?.knownRunIds : undefined;
+  const known = isMaster(topology, address) ? topology.masterInstance?.knownRunIds : undefined;
   const isUnseenRestart = (id: string): boolean => known?.includes(id) === false && !known.includes(runId);
   const reported = all.filter((one) => sameAddress(one, address));
   // No sentinel reports a run ID. An unknown process that started before the current master was first seen cannot be a
   // restart of that master.
   if (reported.length === 0)
-    return known?.includes(runId) === false && instance.startedBy < (t.masterInstance?.since ?? 0);
+    return known?.includes(runId) === false && instance.startedBy < (topology.masterInstance?.since ?? 0);
   const matching = reported.filter((one) => one.runId === runId);
   const conflicting = reported.filter(
     (one) => one.runId !== runId && (instance.startedBy < one.readAt || isUnseenRestart(one.runId)),
@@ -51,19 +55,19 @@ export function isForeignNode(t: Topology, address: NodeAddress, { kind, instanc
  * clients must reconnect: a host that vanished never closes its connections.
  */
 export function recordMasterInstance(
-  t: Topology,
+  topology: Topology,
   address: NodeAddress,
   { kind, instance }: NodeRole,
   now: number,
   emit: (change: Change) => void,
 ): Topology {
-  const previous = t.masterInstance;
-  if (kind !== 'master' || instance === undefined || !isNewInstance(t, instance)) return t;
+  const previous = topology.masterInstance;
+  if (kind !== 'master' || instance === undefined || !isNewInstance(topology, instance)) return topology;
   if (previous) emit({ type: 'reconnect', master: address, hasMoved: previous.peer !== instance.peer });
-  const reported = reportedRunIds(t).filter((one) => sameAddress(one, address));
+  const reported = reportedRunIds(topology).filter((one) => sameAddress(one, address));
   const ids = [instance, ...reported].flatMap(({ runId }) => runId ?? []);
   const knownRunIds = [...new Set([...ids, ...(previous?.knownRunIds ?? [])])].slice(0, maxKnownRunIds);
-  return { ...t, masterInstance: { ...instance, since: now, knownRunIds } };
+  return { ...topology, masterInstance: { ...instance, since: now, knownRunIds } };
 }
 
 /** Compares run IDs if there are any, since one process can have several IP addresses. */
@@ -72,8 +76,8 @@ export function isNewInstance({ masterInstance: known }: Topology, { peer, runId
   return runId !== undefined && known.runId !== undefined ? runId !== known.runId : peer !== known.peer;
 }
 
-function reportedRunIds(t: Topology): (NodeAddress & { runId: string; readAt: number })[] {
-  return reportingSentinels(t.sentinels).flatMap(([, { runIds = [], askedAt }]) =>
+function reportedRunIds(topology: Topology): (NodeAddress & { runId: string; readAt: number })[] {
+  return reportingSentinels(topology.sentinels).flatMap(([, { runIds = [], askedAt }]) =>
     runIds.map((one) => ({ ...one, readAt: askedAt - one.infoAgeMs })),
   );
 }

@@ -24,166 +24,208 @@ type TimedReport = Report & { readonly askedAt: number; readonly roundTripMs?: n
 
 /** Adds an observation to the topology. */
 export function record(
-  t: Topology,
+  topology: Topology,
   observation: Observation,
   now: number,
   emit: (change: Change) => void,
 ): Topology {
   switch (observation.type) {
     case 'sentinel':
-      return recordSentinel(t, observation.sentinel, observation.view);
+      return recordSentinel(topology, observation.sentinel, observation.view);
     case 'forgotten':
       return loseLeader(
-        { ...t, sentinels: without(t.sentinels, observation.sentinel) },
+        { ...topology, sentinels: without(topology.sentinels, observation.sentinel) },
         observation.sentinel,
       );
     case 'report':
       return recordReport(
-        t,
+        topology,
         observation.sentinel,
-        { ...resolveAliases(t.aliases, observation.report), askedAt: observation.askedAt },
+        { ...resolveAliases(topology.aliases, observation.report), askedAt: observation.askedAt },
         now,
       );
     case 'notice':
       // Refresh the sentinel's report, except after events that do not change it.
       if (observation.notice.kind !== 'begun' && !isStage(observation.notice, 'promoting', 'waiting'))
         emit({ type: 'ask', sentinel: observation.sentinel });
-      return recordNotice(t, observation.sentinel, observation.notice, now, observation.lateMs);
+      return recordNotice(topology, observation.sentinel, observation.notice, now, observation.lateMs);
     case 'role':
-      return recordRole(t, observation, now, emit);
+      return recordRole(topology, observation, now, emit);
     case 'suspect':
       emit({ type: 'ask', sentinel: undefined });
-      return isMaster(t, observation.address) ? { ...t, verified: false } : t;
+      return isMaster(topology, observation.address) ? { ...topology, verified: false } : topology;
     case 'lacks-replicas':
-      return isMaster(t, observation.address) ? recordRefusal(t, now, emit) : t;
+      return isMaster(topology, observation.address) ? recordRefusal(topology, now, emit) : topology;
     case 'restriction':
-      return recordRestriction(t, observation.restriction, emit);
+      return recordRestriction(topology, observation.restriction, emit);
     case 'readers':
-      return { ...t, readers: observation.nodes };
+      return { ...topology, readers: observation.nodes };
     case 'tick':
-      return t;
+      return topology;
   }
 }
 
 /** Permissions are assumed to be the same on all sentinels and on all nodes, so each command is reported once. */
-function recordRestriction(t: Topology, restriction: Restriction, emit: (change: Change) => void): Topology {
+function recordRestriction(
+  topology: Topology,
+  restriction: Restriction,
+  emit: (change: Change) => void,
+): Topology {
   const { server, command } = restriction;
-  if (t.restrictions.some((one) => one.server === server && one.command === command)) return t;
+  if (topology.restrictions.some((one) => one.server === server && one.command === command)) return topology;
   emit({ type: 'restricted', restriction });
-  return { ...t, restrictions: [...t.restrictions, restriction] };
+  return { ...topology, restrictions: [...topology.restrictions, restriction] };
 }
 
 function isStage(notice: Notice, ...stages: readonly FailoverStage[]): boolean {
   return notice.kind === 'failover' && stages.includes(notice.stage);
 }
 
-function recordSentinel(t: Topology, key: string, view: SentinelView): Topology {
-  const known = t.sentinels.get(key);
+function recordSentinel(topology: Topology, key: string, view: SentinelView): Topology {
+  const known = topology.sentinels.get(key);
   const report = view.state === 'connected' ? (view.report ?? known?.report) : undefined;
   // A reconnect does not restart the grace period: the sentinel counts as reachable only once it has reported.
   const isReconnect = known && known.report === undefined && (known.id ?? view.id) === view.id;
   const lastSeenAt = isReconnect ? known.lastSeenAt : view.lastSeenAt;
-  const sentinels = new Map(t.sentinels).set(key, { ...view, report, lastSeenAt });
-  return view.state === 'connected' ? { ...t, sentinels } : loseLeader({ ...t, sentinels }, key);
+  const sentinels = new Map(topology.sentinels).set(key, { ...view, report, lastSeenAt });
+  return view.state === 'connected'
+    ? { ...topology, sentinels }
+    : loseLeader({ ...topology, sentinels }, key);
 }
 
-function loseLeader(t: Topology, key: string): Topology {
+function loseLeader(topology: Topology, key: string): Topology {
   return {
-    ...t,
-    failover: t.failover?.leader === key ? { ...t.failover, leaderLost: true } : t.failover,
-    provisional: t.provisional?.leader === key ? { ...t.provisional, leaderLost: true } : t.provisional,
+    ...topology,
+    failover:
+      topology.failover?.leader === key ? { ...topology.failover, leaderLost: true } : topology.failover,
+    provisional:
+      topology.provisional?.leader === key
+        ? { ...topology.provisional, leaderLost: true }
+        : topology.provisional,
   };
 }
 
-function recordReport(t: Topology, key: string, report: TimedReport, now: number): Topology {
-  const view = t.sentinels.get(key);
-  if (view === undefined) return t;
+function recordReport(topology: Topology, key: string, report: TimedReport, now: number): Topology {
+  const view = topology.sentinels.get(key);
+  if (view === undefined) return topology;
   const roundTripMs = Math.min(now - report.askedAt, view.report?.roundTripMs ?? Infinity);
-  const sentinels = new Map(t.sentinels).set(key, {
+  const sentinels = new Map(topology.sentinels).set(key, {
     ...view,
     report: { ...report, roundTripMs },
     error: undefined,
   });
-  const firstReportAt = t.firstReportAt ?? (report.master && now);
-  const known = { ...t, sentinels, firstReportAt, provisional: provisionalAfterReport(t, key, report) };
+  const firstReportAt = topology.firstReportAt ?? (report.master && now);
+  const known = {
+    ...topology,
+    sentinels,
+    firstReportAt,
+    provisional: provisionalAfterReport(topology, key, report),
+  };
   // A connection that was opened during a failover has missed the leader's events.
   if (report.leading && report.failover === undefined && view.report === undefined)
-    return { ...known, failoverStart: t.failoverStart ?? { leader: key, at: report.askedAt - minTickMs } };
+    return {
+      ...known,
+      failoverStart: topology.failoverStart ?? { leader: key, at: report.askedAt - minTickMs },
+    };
   return recordReportedFailover(known, key, report, now);
 }
 
-function recordReportedFailover(t: Topology, key: string, report: TimedReport, now: number): Topology {
-  if (report.failover === undefined || isStaleFailover(t, key, report)) return t;
-  return recordNotice(t, key, { kind: 'failover', ...report.failover }, now);
+function recordReportedFailover(topology: Topology, key: string, report: TimedReport, now: number): Topology {
+  if (report.failover === undefined || isStaleFailover(topology, key, report)) return topology;
+  return recordNotice(topology, key, { kind: 'failover', ...report.failover }, now);
 }
 
 /**
  * Determines the failover in progress again, once discovery has a config epoch. Without one, the report of a leader that
  * is still finishing an earlier failover could not be recognized as outdated.
  */
-export function resumeFailover(t: Topology, now: number): Topology {
-  const { failover, configEpoch } = t;
-  const leaderEpoch = failover && t.sentinels.get(failover.leader)?.report?.configEpoch;
+export function resumeFailover(topology: Topology, now: number): Topology {
+  const { failover, configEpoch } = topology;
+  const leaderEpoch = failover && topology.sentinels.get(failover.leader)?.report?.configEpoch;
   const isCurrent = failover && failover.stage !== 'promoted' && (leaderEpoch ?? Infinity) >= configEpoch;
-  if (isCurrent && !isMaster(t, failover.candidate)) return t;
-  return reportingSentinels(t.sentinels)
+  if (isCurrent && !isMaster(topology, failover.candidate)) return topology;
+  return reportingSentinels(topology.sentinels)
     .filter(([, report]) => report.configEpoch >= configEpoch)
     .reduce<Topology>((current, [key, report]) => recordReportedFailover(current, key, report, now), {
-      ...t,
+      ...topology,
       failover: undefined,
     });
 }
 
 /** Clears `leaderLost` when the leader reconnects and reports the master that it promoted. */
-function provisionalAfterReport(t: Topology, key: string, { master }: Report): Topology['provisional'] {
-  const { provisional } = t;
-  if (provisional?.leader !== key || master === undefined || !isMaster(t, master)) return provisional;
+function provisionalAfterReport(
+  topology: Topology,
+  key: string,
+  { master }: Report,
+): Topology['provisional'] {
+  const { provisional } = topology;
+  if (provisional?.leader !== key || master === undefined || !isMaster(topology, master)) return provisional;
   return { ...provisional, leaderLost: false };
 }
 
 /** A slow leader keeps reporting its candidate, even after a newer failover or after the candidate was demoted. */
-function isStaleFailover(t: Topology, key: string, { failover, configEpoch, askedAt }: TimedReport): boolean {
+function isStaleFailover(
+  topology: Topology,
+  key: string,
+  { failover, configEpoch, askedAt }: TimedReport,
+): boolean {
   if (failover === undefined) return true;
   // With RESP2, events and replies use separate connections and can arrive out of order.
-  if (t.abort?.leader === key && askedAt <= t.abort.at) return true;
-  if (t.abandoned && sameAddress(t.abandoned, failover.candidate)) return true;
-  return failover.stage === 'promoted' && configEpoch <= (t.provisional?.epochBefore ?? t.configEpoch);
+  if (topology.abort?.leader === key && askedAt <= topology.abort.at) return true;
+  if (topology.abandoned && sameAddress(topology.abandoned, failover.candidate)) return true;
+  return (
+    failover.stage === 'promoted' &&
+    configEpoch <= (topology.provisional?.epochBefore ?? topology.configEpoch)
+  );
 }
 
-function recordNotice(t: Topology, key: string, notice: Notice, now: number, lateMs: number = 0): Topology {
+function recordNotice(
+  topology: Topology,
+  key: string,
+  notice: Notice,
+  now: number,
+  lateMs: number = 0,
+): Topology {
   switch (notice.kind) {
     case 'failover':
-      return recordFailover(t, key, notice.candidate, notice.stage, now, lateMs);
+      return recordFailover(topology, key, notice.candidate, notice.stage, now, lateMs);
     case 'aborted':
       return {
-        ...t,
+        ...topology,
         abort: { leader: key, at: now },
-        failoverStart: t.failoverStart?.leader === key ? undefined : t.failoverStart,
-        failover: t.failover?.leader === key ? undefined : t.failover,
-        cancelReason: (t.failover ?? t.failoverStart)?.leader === key ? 'aborted' : t.cancelReason,
-        provisional: t.provisional?.leader === key ? { ...t.provisional, aborted: true } : t.provisional,
+        failoverStart: topology.failoverStart?.leader === key ? undefined : topology.failoverStart,
+        failover: topology.failover?.leader === key ? undefined : topology.failover,
+        cancelReason:
+          (topology.failover ?? topology.failoverStart)?.leader === key ? 'aborted' : topology.cancelReason,
+        provisional:
+          topology.provisional?.leader === key
+            ? { ...topology.provisional, aborted: true }
+            : topology.provisional,
       };
     case 'switched':
-      return { ...t, phases: { announcedAt: now, ...t.phases } };
+      return { ...topology, phases: { announcedAt: now, ...topology.phases } };
     case 'down':
-      return beginOutage(t, now, key);
+      return beginOutage(topology, now, key);
     case 'begun':
-      return { ...t, failoverStart: { leader: key, at: now - lateMs - oneWayLatencyMs(t, key) } };
+      return {
+        ...topology,
+        failoverStart: { leader: key, at: now - lateMs - oneWayLatencyMs(topology, key) },
+      };
     case 'changed':
-      return t;
+      return topology;
   }
 }
 
 function recordFailover(
-  t: Topology,
+  topology: Topology,
   leader: string,
   candidate: NodeAddress,
   stage: FailoverStage,
   now: number,
   lateMs: number,
 ): Topology {
-  if (isMaster(t, candidate)) return t;
-  const known = t.failover;
+  if (isMaster(topology, candidate)) return topology;
+  const known = topology.failover;
   const same = known?.leader === leader && sameAddress(known.candidate, candidate);
   const failover: Failover = {
     leader,
@@ -193,14 +235,15 @@ function recordFailover(
     since: same ? known.since : now,
     selectedAt:
       (same ? known.selectedAt : undefined) ??
-      (stage === 'selected' ? now - lateMs - oneWayLatencyMs(t, leader) : undefined),
+      (stage === 'selected' ? now - lateMs - oneWayLatencyMs(topology, leader) : undefined),
     promotingSince: (same ? known.promotingSince : undefined) ?? (stage === 'selected' ? undefined : now),
     confirmedAt: (same ? known.confirmedAt : undefined) ?? (stage === 'promoted' ? now : undefined),
     inSyncAt: same ? known.inSyncAt : undefined,
   };
-  const phases = same ? t.phases : { ...currentPhases(t), selectedAt: now };
-  const abandoned = t.abandoned && sameAddress(t.abandoned, candidate) ? undefined : t.abandoned;
-  return { ...t, failover, failoverStart: undefined, phases, abandoned };
+  const phases = same ? topology.phases : { ...currentPhases(topology), selectedAt: now };
+  const abandoned =
+    topology.abandoned && sameAddress(topology.abandoned, candidate) ? undefined : topology.abandoned;
+  return { ...topology, failover, failoverStart: undefined, phases, abandoned };
 }
 
 function recordRole(
@@ -227,13 +270,16 @@ function recordRole(
     since,
     lastWrite: role.kind === 'unreachable' ? last?.lastWrite : trackLastWrite(last?.lastWrite, role),
   });
-  const t = learnAlias({ ...before, roles, offsets: recordOffset(before, address, role, askedAt) }, address);
-  if (!isMaster(t, address)) {
-    const failover = recordCandidateSync(t, address, role, now);
+  const topology = learnAlias(
+    { ...before, roles, offsets: recordOffset(before, address, role, askedAt) },
+    address,
+  );
+  if (!isMaster(topology, address)) {
+    const failover = recordCandidateSync(topology, address, role, now);
     const isPromoted = last?.kind === 'replica' && role.kind === 'master';
     // `mayBeDemotedAgain()` needs fresh reports from the other sentinels.
-    if (failover !== t.failover || isPromoted) emit({ type: 'ask', sentinel: undefined });
-    return recordFormerMaster({ ...t, failover }, address, role, now, emit);
+    if (failover !== topology.failover || isPromoted) emit({ type: 'ask', sentinel: undefined });
+    return recordFormerMaster({ ...topology, failover }, address, role, now, emit);
   }
   const verified = role.kind === 'master';
   const wasMaster = last?.kind === 'master';
@@ -241,20 +287,20 @@ function recordRole(
     emit({ type: 'ask', sentinel: undefined });
     emit({ type: 'fault' });
   }
-  if (role.kind === 'unreachable') return beginOutage({ ...t, verified }, now);
-  const checked = verified ? recordAcknowledgedSync(endOutage(t), now, emit) : t;
+  if (role.kind === 'unreachable') return beginOutage({ ...topology, verified }, now);
+  const checked = verified ? recordAcknowledgedSync(endOutage(topology), now, emit) : topology;
   const restart = detectRestart(before, address, role, now);
   const current = restart ? { ...checked, restart, shortage: undefined } : checked;
   return recordMasterInstance({ ...current, verified }, address, role, now, emit);
 }
 
-function recordAcknowledgedSync(t: Topology, now: number, emit: (change: Change) => void): Topology {
-  const { failover } = t;
-  if (failover === undefined || failover.inSyncAt !== undefined || !hasAcknowledgedSync(t, failover))
-    return t;
+function recordAcknowledgedSync(topology: Topology, now: number, emit: (change: Change) => void): Topology {
+  const { failover } = topology;
+  if (failover === undefined || failover.inSyncAt !== undefined || !hasAcknowledgedSync(topology, failover))
+    return topology;
   // `mayBeDemotedAgain()` needs fresh reports from the other sentinels.
   emit({ type: 'ask', sentinel: undefined });
-  return { ...t, failover: { ...failover, inSyncAt: now } };
+  return { ...topology, failover: { ...failover, inSyncAt: now } };
 }
 
 function isSameRole(a: NodeRole | Unreachable, b: NodeRole | Unreachable): boolean {
@@ -263,17 +309,17 @@ function isSameRole(a: NodeRole | Unreachable, b: NodeRole | Unreachable): boole
 }
 
 function recordCandidateSync(
-  t: Topology,
+  topology: Topology,
   address: NodeAddress,
   role: NodeRole | Unreachable,
   now: number,
 ): Topology['failover'] {
-  const { failover } = t;
+  const { failover } = topology;
   if (failover === undefined || !sameAddress(failover.candidate, address)) return failover;
-  const master = t.master && t.roles.get(addressKey(t.master));
+  const master = topology.master && topology.roles.get(addressKey(topology.master));
   if (role.kind !== 'replica' || master?.kind !== 'master' || master.at < failover.since) return failover;
   // Offsets are unknown if `ROLE` and `INFO` are denied.
-  if (role.detail || master.detail || fitnessOf(t, address, role) !== 'fit') return failover;
+  if (role.detail || master.detail || fitnessOf(topology, address, role) !== 'fit') return failover;
   return role.offset < master.offset || failover.inSyncAt !== undefined
     ? failover
     : { ...failover, inSyncAt: now };
@@ -283,19 +329,22 @@ function recordCandidateSync(
 const forgetFormerMasterAfterMs = 60_000;
 
 function recordFormerMaster(
-  t: Topology,
+  topology: Topology,
   address: NodeAddress,
   role: NodeRole | Unreachable,
   now: number,
   emit: (change: Change) => void,
 ): Topology {
-  const formerMaster = t.formerMasters.find((one) => sameAddress(one.address, address));
-  if (formerMaster === undefined || t.master === undefined) return t;
+  const formerMaster = topology.formerMasters.find((one) => sameAddress(one.address, address));
+  if (formerMaster === undefined || topology.master === undefined) return topology;
   const forMs = now - formerMaster.since;
   const isUnknown = role.kind === 'unreachable' || role.detail === 'nothing';
-  if (role.kind === 'master' && !isUnknown) emit({ type: 'stale-master', address, master: t.master, forMs });
+  if (role.kind === 'master' && !isUnknown)
+    emit({ type: 'stale-master', address, master: topology.master, forMs });
   const done = role.kind === 'replica' || (isUnknown && forMs > forgetFormerMasterAfterMs);
-  return done ? { ...t, formerMasters: t.formerMasters.filter((one) => one !== formerMaster) } : t;
+  return done
+    ? { ...topology, formerMasters: topology.formerMasters.filter((one) => one !== formerMaster) }
+    : topology;
 }
 
 function without<K, V>(map: ReadonlyMap<K, V>, key: K): Map<K, V> {

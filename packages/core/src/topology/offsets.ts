@@ -18,26 +18,26 @@ const maxSamples = 256;
 const maxSamplesBeforeHold = 4;
 
 export function recordOffset(
-  t: Topology,
+  topology: Topology,
   address: NodeAddress,
   role: NodeRole | Unreachable,
   askedAt: number | undefined,
 ): Offsets {
-  const { offsets, failover } = t;
+  const { offsets, failover } = topology;
   if (role.kind === 'unreachable' || role.detail) return offsets;
   if (failover && sameAddress(failover.candidate, address) && role.kind === 'replica') {
-    const isFit = fitnessOf(t, address, role) === 'fit';
+    const isFit = fitnessOf(topology, address, role) === 'fit';
     return { ...offsets, candidate: isFit ? { address, offset: role.offset } : undefined };
   }
-  if (role.kind !== 'master' || !isMaster(t, address) || askedAt === undefined) return offsets;
+  if (role.kind !== 'master' || !isMaster(topology, address) || askedAt === undefined) return offsets;
   const id = role.history?.id ?? offsets.id;
   const known = id === (offsets.id ?? id) ? offsets : noOffsets;
-  const earlier = t.hold ? known.samples : known.samples.slice(-maxSamplesBeforeHold);
+  const earlier = topology.hold ? known.samples : known.samples.slice(-maxSamplesBeforeHold);
   const last = earlier.at(-1);
   const { offset, changes } = role;
   // Pings and Sentinel's hello messages raise the offset too, but not the number of changes, which is read before it.
   const isUnchanged =
-    last && (last.offset === offset || (t.hold && changes !== undefined && last.changes === changes));
+    last && (last.offset === offset || (topology.hold && changes !== undefined && last.changes === changes));
   const samples = isUnchanged
     ? [...earlier.slice(0, -1), { ...last, askedAt, changes }]
     : [...earlier, { askedAt, offset, changes }].slice(0, maxSamples);
@@ -48,11 +48,13 @@ export function recordOffset(
  * The node `to` has every write that the master acknowledged before the returned time. `-Infinity` if nothing is proven,
  * and `undefined` if the user may not read offsets.
  */
-export function replicatedThrough(t: Topology, to: NodeAddress): number | undefined {
-  const roles = [t.master, to].map((address) => address && t.roles.get(addressKey(address)));
+export function replicatedThrough(topology: Topology, to: NodeAddress): number | undefined {
+  const roles = [topology.master, to].map((address) => address && topology.roles.get(addressKey(address)));
   if (roles.some((role) => role && role.kind !== 'unreachable' && role.detail)) return undefined;
-  const reached = offsetReached(t, to) ?? -Infinity;
-  return Math.max(...t.offsets.samples.filter(({ offset }) => offset <= reached).map((one) => one.askedAt));
+  const reached = offsetReached(topology, to) ?? -Infinity;
+  return Math.max(
+    ...topology.offsets.samples.filter(({ offset }) => offset <= reached).map((one) => one.askedAt),
+  );
 }
 
 /** How far `to` got in the master's replication stream. */

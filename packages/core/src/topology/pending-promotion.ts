@@ -17,11 +17,12 @@ export function finishWithinMs({ hold, settings }: Topology, observation: Observ
 const maxConfirmMs = 500;
 
 /** Until this time, replicas must confirm each write, because one of them is about to be promoted. */
-export function confirmUntil(t: Topology): number {
-  if (t.hold?.awaitsPromotion) return Infinity;
-  const since = activeFailover(t)?.since ?? t.failoverStart?.at;
+export function confirmUntil(topology: Topology): number {
+  if (topology.hold?.awaitsPromotion) return Infinity;
+  const since = activeFailover(topology)?.since ?? topology.failoverStart?.at;
   // A provisional master has no replicas yet.
-  const applies = since !== undefined && !t.provisional && t.settings.holdTimeoutMs !== undefined;
+  const applies =
+    since !== undefined && !topology.provisional && topology.settings.holdTimeoutMs !== undefined;
   return applies ? since + maxConfirmMs : -Infinity;
 }
 

@@ -28,49 +28,56 @@ export interface PollTarget {
 }
 
 /** The nodes whose role has to be polled now. A node that qualifies twice gets the first rate. */
-export function pollTargets(t: Topology, now: number): PollTarget[] {
+export function pollTargets(topology: Topology, now: number): PollTarget[] {
   const list: PollTarget[] = [];
   const add = (address: NodeAddress | undefined, rate: PollRate, info: NodeInfo = 'offsets'): void => {
     if (address && !list.some((one) => sameAddress(one.address, address)))
       list.push({ address: { host: address.host, port: address.port }, rate, info });
   };
-  const failover = activeFailover(t);
-  if (failover && now >= candidatePollDueAt(t, failover))
-    add(failover.candidate, needsFastPolling(t, failover, now) ? 'fast' : 'medium');
-  add(announced(t, now)?.address, t.master ? 'fast' : 'medium');
+  const failover = activeFailover(topology);
+  if (failover && now >= candidatePollDueAt(topology, failover))
+    add(failover.candidate, needsFastPolling(topology, failover, now) ? 'fast' : 'medium');
+  add(announced(topology, now)?.address, topology.master ? 'fast' : 'medium');
   // Poll the first reported master early, so that its role is known when the other sentinels have replied.
-  if (t.master === undefined) add(reportedMasters(t.sentinels)[0]?.address, 'medium');
-  add(undoTarget(t)?.address, 'medium');
-  add(successorOf(t), 'medium');
-  if (t.verified && !failover && !t.lacksReplicas && !t.restart)
-    add(t.master, 'idle', t.shortage ? 'offsets' : 'none');
+  if (topology.master === undefined) add(reportedMasters(topology.sentinels)[0]?.address, 'medium');
+  add(undoTarget(topology)?.address, 'medium');
+  add(successorOf(topology), 'medium');
+  if (topology.verified && !failover && !topology.lacksReplicas && !topology.restart)
+    add(topology.master, 'idle', topology.shortage ? 'offsets' : 'none');
   else
-    add(t.master, masterRate(t, failover, now), failover && isPromotionSent(failover) ? 'writes' : 'offsets');
+    add(
+      topology.master,
+      masterRate(topology, failover, now),
+      failover && isPromotionSent(failover) ? 'writes' : 'offsets',
+    );
   // Poll the old master soon, to find out whether it has more data than the new one.
-  if (t.masterChange && t.masterChange.loss === undefined) add(t.masterChange.from, 'medium', 'writes');
-  for (const { address } of t.formerMasters) add(address, 'idle', 'writes');
-  for (const replica of replicasToCompare(t)) add(replica, 'medium');
-  add(unconfirmedReportedMaster(t), 'idle');
-  for (const replica of doubtfulReplicas(t)) add(replica, 'idle');
-  for (const address of t.readers) add(address, 'idle', 'none');
-  for (const replica of watchedReplicas(t, now)) add(replica, 'idle', t.master ? 'none' : 'offsets');
-  if (needsAllReplicas(t)) {
-    for (const replica of replicasOf(t).slice(0, maxPolledReplicas)) add(replica, 'idle', 'none');
+  if (topology.masterChange && topology.masterChange.loss === undefined)
+    add(topology.masterChange.from, 'medium', 'writes');
+  for (const { address } of topology.formerMasters) add(address, 'idle', 'writes');
+  for (const replica of replicasToCompare(topology)) add(replica, 'medium');
+  add(unconfirmedReportedMaster(topology), 'idle');
+  for (const replica of doubtfulReplicas(topology)) add(replica, 'idle');
+  for (const address of topology.readers) add(address, 'idle', 'none');
+  for (const replica of watchedReplicas(topology, now))
+    add(replica, 'idle', topology.master ? 'none' : 'offsets');
+  if (needsAllReplicas(topology)) {
+    for (const replica of replicasOf(topology).slice(0, maxPolledReplicas)) add(replica, 'idle', 'none');
   }
   return list;
 }
 
-function masterRate(t: Topology, failover: Failover | undefined, now: number): PollRate {
-  if (!t.verified || (failover && isPromoted(t, failover))) return 'medium';
+function masterRate(topology: Topology, failover: Failover | undefined, now: number): PollRate {
+  if (!topology.verified || (failover && isPromoted(topology, failover))) return 'medium';
   // The master's offset during the hold shows later whether writes were lost.
-  if (t.hold?.reason === 'failover') return 'fast';
-  const awaitsSync = failover && failover.inSyncAt === undefined && now < candidatePollDueAt(t, failover);
+  if (topology.hold?.reason === 'failover') return 'fast';
+  const awaitsSync =
+    failover && failover.inSyncAt === undefined && now < candidatePollDueAt(topology, failover);
   return awaitsSync ? 'fast' : 'medium';
 }
 
-function needsAllReplicas(t: Topology): boolean {
+function needsAllReplicas(topology: Topology): boolean {
   // A reader on the master moves to the first replica that is fit.
-  if (t.readers.some((address) => isMaster(t, address))) return true;
+  if (topology.readers.some((address) => isMaster(topology, address))) return true;
   // Without `INFO`, the candidate's offset has to be read before its promotion, which leaves little time to connect.
-  return lacksNodeInfo(t) && t.failoverStart !== undefined;
+  return lacksNodeInfo(topology) && topology.failoverStart !== undefined;
 }

@@ -18,22 +18,26 @@ export function promotionIn(event: {
   return event[promotionBrand];
 }
 
-export function promotionOf(t: Topology, to: NodeAddress): Promotion {
-  const role = t.roles.get(addressKey(to));
+export function promotionOf(topology: Topology, to: NodeAddress): Promotion {
+  const role = topology.roles.get(addressKey(to));
   if (role?.kind !== 'master') return { position: undefined, hasOldMasterSurvived: false };
-  const { failover, offsets } = t;
+  const { failover, offsets } = topology;
   const promotingSince =
     failover && sameAddress(failover.candidate, to) ? failover.promotingSince : undefined;
   const promotedBy = Math.max(role.since, promotingSince ?? Infinity);
-  const { downAt = Infinity } = currentPhases(t);
+  const { downAt = Infinity } = currentPhases(topology);
   const hasReplied = offsets.samples.some(({ askedAt }) => promotedBy < askedAt && askedAt < downAt);
   // A master that has restarted has another replication ID.
   return { position: role.before, hasOldMasterSurvived: hasReplied && offsets.id === role.before?.id };
 }
 
 /** An old master that stops after the promotion, while clients wait for the announcement, has not caused the failover. */
-export function phasesAtMove(t: Topology, { hasOldMasterSurvived }: Promotion, now: number): FailoverPhases {
-  const phases = { promotedAt: now, ...currentPhases(t), movedAt: now };
+export function phasesAtMove(
+  topology: Topology,
+  { hasOldMasterSurvived }: Promotion,
+  now: number,
+): FailoverPhases {
+  const phases = { promotedAt: now, ...currentPhases(topology), movedAt: now };
   if (hasOldMasterSurvived) delete phases.downAt;
   return phases;
 }

@@ -13,15 +13,15 @@ import type { Topology, Unreachable } from './topology.ts';
  */
 export type Fitness = 'fit' | 'unlinked' | 'other-master' | 'no-replica';
 
-export function fitnessOf(t: Topology, address: NodeAddress, role: NodeRole | Unreachable): Fitness {
+export function fitnessOf(topology: Topology, address: NodeAddress, role: NodeRole | Unreachable): Fitness {
   if (role.kind !== 'replica') return 'no-replica';
   const linked = role.linkUp ? 'fit' : 'unlinked';
-  const of = role.of && (t.aliases.get(addressKey(role.of)) ?? role.of);
+  const of = role.of && (topology.aliases.get(addressKey(role.of)) ?? role.of);
   // Without a master, no replica is better than another.
-  if (of === undefined || isMaster(t, of) || !t.verified) return linked;
-  if (t.formerMasters.some((former) => sameAddress(former.address, of))) return 'other-master';
+  if (of === undefined || isMaster(topology, of) || !topology.verified) return linked;
+  if (topology.formerMasters.some((former) => sameAddress(former.address, of))) return 'other-master';
   // The replica may know the master by another name. Without Sentinel, the master's list has unrelated addresses.
-  const online = role.linkUp && !t.settings.standalone ? onlineReplicas(t) : undefined;
+  const online = role.linkUp && !topology.settings.standalone ? onlineReplicas(topology) : undefined;
   return online?.some((one) => mayBeSameNode(one, address)) === false ? 'other-master' : linked;
 }
 
@@ -29,8 +29,8 @@ export function fitnessOf(t: Topology, address: NodeAddress, role: NodeRole | Un
  * How many of the master's replicas are not among `known`: those with `replica-announced no`, and those that no sentinel
  * has discovered yet.
  */
-export function countUnknownReplicas(t: Topology, known: readonly NodeAddress[]): number {
-  const online = onlineReplicas(t) ?? [];
+export function countUnknownReplicas(topology: Topology, known: readonly NodeAddress[]): number {
+  const online = onlineReplicas(topology) ?? [];
   const unmatched = known.filter((node) => !online.some((one) => sameAddress(one, node)));
   let count = 0;
   for (const one of online.filter((replica) => !known.some((node) => sameAddress(replica, node)))) {
@@ -41,8 +41,8 @@ export function countUnknownReplicas(t: Topology, known: readonly NodeAddress[])
   return count;
 }
 
-function onlineReplicas(t: Topology): readonly NodeAddress[] | undefined {
-  const role = t.master && t.roles.get(addressKey(t.master));
+function onlineReplicas(topology: Topology): readonly NodeAddress[] | undefined {
+  const role = topology.master && topology.roles.get(addressKey(topology.master));
   return role?.kind === 'master' ? role.online : undefined;
 }
 

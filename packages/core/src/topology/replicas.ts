@@ -9,33 +9,33 @@ import type { Topology } from './topology.ts';
  * The replicas, with their health by majority of the sentinels that list them. A replica's own reply overrides the
  * sentinels. While the master is down, a replica without a master link counts as healthy.
  */
-export function replicasOf(t: Topology): Replica[] {
+export function replicasOf(topology: Topology): Replica[] {
   // A faulty sentinel could fill the list, so replicas that several sentinels list come first.
-  const known = [...viewsOf(t).values()].toSorted((a, b) => b.length - a.length);
+  const known = [...viewsOf(topology).values()].toSorted((a, b) => b.length - a.length);
   return known.slice(0, maxRows).map((views) => {
     const freshest = views.reduce((a, b) => (b.askedAt > a.askedAt ? b : a));
     const { isDown: _, isExcluded: __, askedAt: ___, ...replica } = freshest;
-    return Object.freeze({ ...replica, healthy: isHealthy(t, replica, views) });
+    return Object.freeze({ ...replica, healthy: isHealthy(topology, replica, views) });
   });
 }
 
 /** See {@link TopologySnapshot.promotableReplicas}. */
-export function countPromotableReplicas(t: Topology): number {
+export function countPromotableReplicas(topology: Topology): number {
   // Keep the last count while no sentinel reports, because a network partition must not lower it.
-  if (reportingSentinels(t.sentinels).length === 0) return t.promotableReplicas;
-  const majority = majorityOf(voters(t.sentinels).length);
-  const listed = [...viewsOf(t).values()];
+  if (reportingSentinels(topology.sentinels).length === 0) return topology.promotableReplicas;
+  const majority = majorityOf(voters(topology.sentinels).length);
+  const listed = [...viewsOf(topology).values()];
   const replicas = listed.filter((views) => {
     const [replica] = views;
-    if (t.formerMasters.some(({ address }) => sameAddress(address, replica))) return false;
+    if (topology.formerMasters.some(({ address }) => sameAddress(address, replica))) return false;
     // Sentinels on the other side of a partition can promote a replica that the reachable sentinels report as down.
     return views.some(mustAcknowledge) || views.length < majority;
   });
   // `WAIT` also counts replicas that the sentinels do not list, which could hide a missing acknowledgement.
   const known = listed.map(([replica]) => replica);
-  if (!lacksReplicaList(t)) return replicas.length + countUnknownReplicas(t, known);
+  if (!lacksReplicaList(topology)) return replicas.length + countUnknownReplicas(topology, known);
   if (replicas.length > 0) return replicas.length;
-  const role = t.master && t.roles.get(addressKey(t.master));
+  const role = topology.master && topology.roles.get(addressKey(topology.master));
   return role?.kind === 'master' ? (role.replicas ?? 0) : 0;
 }
 
@@ -58,11 +58,11 @@ export interface ReadCandidates {
   readonly others: readonly NodeAddress[];
 }
 
-export function readCandidates(t: Topology): ReadCandidates {
-  const replicas = replicasOf(t);
+export function readCandidates(topology: Topology): ReadCandidates {
+  const replicas = replicasOf(topology);
   const isGone = (replica: Replica): boolean => {
-    const role = t.roles.get(addressKey(replica));
-    return role ? role.kind !== 'replica' : isReportedDown(t, replica);
+    const role = topology.roles.get(addressKey(replica));
+    return role ? role.kind !== 'replica' : isReportedDown(topology, replica);
   };
   return {
     healthy: replicas.filter(({ healthy }) => healthy).map(addressOnly),
@@ -70,13 +70,13 @@ export function readCandidates(t: Topology): ReadCandidates {
   };
 }
 
-export function isReportedDown(t: Topology, replica: NodeAddress): boolean {
-  return isMajority(viewsOf(t).get(addressKey(replica)) ?? [], ({ isDown }) => isDown === true);
+export function isReportedDown(topology: Topology, replica: NodeAddress): boolean {
+  return isMajority(viewsOf(topology).get(addressKey(replica)) ?? [], ({ isDown }) => isDown === true);
 }
 
 /** See {@link ReportedReplica.isExcluded}. Every sentinel that lists the replica must agree. */
-export function isReportedExcluded(t: Topology, replica: NodeAddress): boolean {
-  const views = viewsOf(t).get(addressKey(replica));
+export function isReportedExcluded(topology: Topology, replica: NodeAddress): boolean {
+  const views = viewsOf(topology).get(addressKey(replica));
   return views?.every(({ isExcluded }) => isExcluded) ?? false;
 }
 
@@ -87,28 +87,29 @@ const maxLinkDownMs = 5000;
  * The nodes that readers should move away from: those that are not fit, and the master once a replica is. Nodes with
  * readers are always polled, and so are the replicas while the master has readers, so their own replies decide.
  */
-export function unusableReadNodes(t: Topology, now: number): NodeAddress[] {
-  return t.readers.filter((address) => {
-    if (isMaster(t, address)) return replicasOf(t).some((one) => one.healthy && t.roles.has(addressKey(one)));
-    const role = t.roles.get(addressKey(address));
+export function unusableReadNodes(topology: Topology, now: number): NodeAddress[] {
+  return topology.readers.filter((address) => {
+    if (isMaster(topology, address))
+      return replicasOf(topology).some((one) => one.healthy && topology.roles.has(addressKey(one)));
+    const role = topology.roles.get(addressKey(address));
     if (role === undefined) return false;
-    const fitness = fitnessOf(t, address, role);
+    const fitness = fitnessOf(topology, address, role);
     if (fitness !== 'unlinked') return fitness !== 'fit';
-    return now - Math.max(role.since, masterHealthySince(t)) >= maxLinkDownMs;
+    return now - Math.max(role.since, masterHealthySince(topology)) >= maxLinkDownMs;
   });
 }
 
 /** Since when the master has reported the role `master`; `Infinity` while it does not. */
-function masterHealthySince(t: Topology): number {
-  const role = t.master && t.roles.get(addressKey(t.master));
-  return role?.kind === 'master' && t.verified ? role.since : Infinity;
+function masterHealthySince(topology: Topology): number {
+  const role = topology.master && topology.roles.get(addressKey(topology.master));
+  return role?.kind === 'master' && topology.verified ? role.since : Infinity;
 }
 
-function isHealthy(t: Topology, address: NodeAddress, views: readonly ReportedReplica[]): boolean {
-  const role = t.roles.get(addressKey(address));
-  const fitness = role && fitnessOf(t, address, role);
-  if (fitness) return fitness === 'fit' || (fitness === 'unlinked' && !t.verified);
-  return !isMajority(views, ({ healthy, isDown }) => !healthy && (isDown === true || t.verified));
+function isHealthy(topology: Topology, address: NodeAddress, views: readonly ReportedReplica[]): boolean {
+  const role = topology.roles.get(addressKey(address));
+  const fitness = role && fitnessOf(topology, address, role);
+  if (fitness) return fitness === 'fit' || (fitness === 'unlinked' && !topology.verified);
+  return !isMajority(views, ({ healthy, isDown }) => !healthy && (isDown === true || topology.verified));
 }
 
 function isMajority<T>(views: readonly T[], test: (view: T) => boolean): boolean {
@@ -120,9 +121,9 @@ type View = ReportedReplica & { readonly askedAt: number };
 /**
  * The sentinels' reports of each replica. If any sentinel reports our master, those that report another are ignored.
  */
-function viewsOf(t: Topology): ReadonlyMap<string, readonly [View, ...View[]]> {
-  if (lastViews?.sentinels !== t.sentinels || lastViews.master !== t.master)
-    lastViews = { sentinels: t.sentinels, master: t.master, views: collectViews(t) };
+function viewsOf(topology: Topology): ReadonlyMap<string, readonly [View, ...View[]]> {
+  if (lastViews?.sentinels !== topology.sentinels || lastViews.master !== topology.master)
+    lastViews = { sentinels: topology.sentinels, master: topology.master, views: collectViews(topology) };
   return lastViews.views;
 }
 
@@ -131,14 +132,16 @@ let lastViews:
   | (Pick<Topology, 'sentinels' | 'master'> & { views: ReturnType<typeof collectViews> })
   | undefined;
 
-function collectViews(t: Topology): Map<string, [View, ...View[]]> {
-  const reports = reportingSentinels(t.sentinels).map(([, report]) => report);
-  const ours = reports.filter((report) => t.master && report.master && sameAddress(report.master, t.master));
+function collectViews(topology: Topology): Map<string, [View, ...View[]]> {
+  const reports = reportingSentinels(topology.sentinels).map(([, report]) => report);
+  const ours = reports.filter(
+    (report) => topology.master && report.master && sameAddress(report.master, topology.master),
+  );
   const views = new Map<string, [View, ...View[]]>();
   for (const { replicas, askedAt } of ours.length > 0 ? ours : reports) {
     for (const replica of replicas) {
       const key = addressKey(replica);
-      if (!isMaster(t, replica)) views.set(key, [{ ...replica, askedAt }, ...(views.get(key) ?? [])]);
+      if (!isMaster(topology, replica)) views.set(key, [{ ...replica, askedAt }, ...(views.get(key) ?? [])]);
     }
   }
   return views;

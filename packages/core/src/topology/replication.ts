@@ -3,7 +3,7 @@ import { commandInfo } from '../commands/table.ts';
 import { parseInfo } from '../wire/resp/fields.ts';
 
 /** A replication ID and offset. */
-export interface History {
+export interface ReplicationPosition {
   readonly id: string;
   readonly offset: number;
 }
@@ -20,9 +20,9 @@ export interface WriteCounters {
 
 /** The fields of a node's `INFO`. All are missing if the user may not run `INFO`. */
 export interface Replication extends WriteCounters {
-  readonly history?: History;
+  readonly history?: ReplicationPosition;
   /** The former master's replication ID, and this node's offset when it was promoted. */
-  readonly before?: History;
+  readonly before?: ReplicationPosition;
   /** Whether `min-replicas-to-write` is set. */
   readonly wantsReplicas?: boolean;
 }
@@ -53,7 +53,7 @@ export interface Loss {
 
 export function parseReplication(info: string): Replication {
   const fields = parseInfo(info);
-  const historyOf = (id: string, offset: number): History | undefined =>
+  const historyOf = (id: string, offset: number): ReplicationPosition | undefined =>
     offset >= 0 ? { id: fields.get(id) ?? '', offset } : undefined;
   const history = historyOf('master_replid', Number(fields.get('master_repl_offset') ?? NaN));
   // `second_repl_offset` is the offset of the first byte after the promotion.

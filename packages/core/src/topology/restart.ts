@@ -2,7 +2,7 @@ import { addressKey, type NodeAddress } from '../address.ts';
 import { maxPolledReplicas } from './discovery.ts';
 import type { NodeRole } from './node-role.ts';
 import { isReportedDown, replicasOf } from './replicas.ts';
-import type { History, Replication } from './replication.ts';
+import type { ReplicationPosition, Replication } from './replication.ts';
 import { isMaster } from './selectors.ts';
 import type { Change, Restart, RoleReport, Topology } from './topology.ts';
 
@@ -16,29 +16,29 @@ import type { Change, Restart, RoleReport, Topology } from './topology.ts';
 /** How long the report waits for the replication positions of the nodes. */
 const proofTimeoutMs = 1000;
 
-/** The restart that a reply from the master's address reveals. `t` does not include that reply yet. */
+/** The restart that a reply from the master's address reveals. `topology` does not include that reply yet. */
 export function detectRestart(
-  t: Topology,
+  topology: Topology,
   address: NodeAddress,
   { kind, instance }: NodeRole,
   now: number,
 ): Restart | undefined {
-  const [known, runId] = [t.masterInstance?.runId, instance?.runId];
+  const [known, runId] = [topology.masterInstance?.runId, instance?.runId];
   if (kind !== 'master' || known === undefined || runId === undefined || runId === known) return undefined;
-  const lastOffset = Math.max(0, ...t.offsets.samples.map(({ offset }) => offset));
+  const lastOffset = Math.max(0, ...topology.offsets.samples.map(({ offset }) => offset));
   // The positions after a second restart prove nothing about the first.
-  return { address, since: now, lastOffset: t.restart ? Infinity : lastOffset };
+  return { address, since: now, lastOffset: topology.restart ? Infinity : lastOffset };
 }
 
-export function reportRestart(t: Topology, now: number, emit: (change: Change) => void): Topology {
-  const { restart } = t;
-  if (restart === undefined) return t;
-  const isIntact = isMaster(t, restart.address) && hasKeptAllWrites(t, restart);
-  if (isIntact === undefined && now < restartReportDueAt(t)) return t;
+export function reportRestart(topology: Topology, now: number, emit: (change: Change) => void): Topology {
+  const { restart } = topology;
+  if (restart === undefined) return topology;
+  const isIntact = isMaster(topology, restart.address) && hasKeptAllWrites(topology, restart);
+  if (isIntact === undefined && now < restartReportDueAt(topology)) return topology;
   const { address } = restart;
   if (!isIntact)
     emit({ type: 'loss', from: address, to: address, loss: { bytes: undefined, isFinal: true } });
-  return { ...t, restart: undefined };
+  return { ...topology, restart: undefined };
 }
 
 export function restartReportDueAt({ restart }: Topology): number {
@@ -46,22 +46,24 @@ export function restartReportDueAt({ restart }: Topology): number {
 }
 
 /** The replicas that can show where the stream ended, once the master is known to have loaded a snapshot. */
-export function replicasToCompare(t: Topology): NodeAddress[] {
-  const master = t.restart && t.roles.get(addressKey(t.restart.address));
+export function replicasToCompare(topology: Topology): NodeAddress[] {
+  const master = topology.restart && topology.roles.get(addressKey(topology.restart.address));
   if (master?.kind !== 'master' || master.before === undefined) return [];
-  return replicasOf(t)
-    .filter((replica) => !isReportedDown(t, replica))
+  return replicasOf(topology)
+    .filter((replica) => !isReportedDown(topology, replica))
     .slice(0, maxPolledReplicas);
 }
 
 /** `undefined` while a position is missing. */
-function hasKeptAllWrites(t: Topology, { address, since, lastOffset }: Restart): boolean | undefined {
-  const master = replicationSince(t.roles.get(addressKey(address)), since);
+function hasKeptAllWrites(topology: Topology, { address, since, lastOffset }: Restart): boolean | undefined {
+  const master = replicationSince(topology.roles.get(addressKey(address)), since);
   if (master === undefined) return undefined;
   // The position of the snapshot. An append-only file has none.
   const loaded = master.before;
   if (loaded === undefined || loaded.offset < lastOffset) return false;
-  const replicas = replicasToCompare(t).map((one) => replicationSince(t.roles.get(addressKey(one)), since));
+  const replicas = replicasToCompare(topology).map((one) =>
+    replicationSince(topology.roles.get(addressKey(one)), since),
+  );
   if (!replicas.every((replica) => replica !== undefined)) return undefined;
   const ends = replicas.map((replica) => positionAtRestart(replica, master));
   return Math.max(...ends.map((end) => (end?.id === loaded.id ? end.offset : Infinity))) === loaded.offset;
@@ -72,6 +74,6 @@ function replicationSince(role: RoleReport | undefined, since: number): Replicat
 }
 
 /** A partial resynchronization keeps that position as the replica's second one. A full one erases it. */
-function positionAtRestart(replica: Replication, master: Replication): History | undefined {
+function positionAtRestart(replica: Replication, master: Replication): ReplicationPosition | undefined {
   return replica.history?.id === master.history?.id ? replica.before : replica.history;
 }

@@ -17,22 +17,22 @@ const marginMs = 3;
  * then are safe to deliver. Returns `Infinity` if traffic is not held for a promotion, and `-Infinity` if the promotion
  * may already have happened.
  */
-export function safeUntil(t: Topology): number {
-  const { hold, failover } = t;
+export function safeUntil(topology: Topology): number {
+  const { hold, failover } = topology;
   if (!hold?.awaitsPromotion) return Infinity;
   if (failover?.selectedAt === undefined) return -Infinity;
-  const dueAt = promotionDueAt(t, failover);
+  const dueAt = promotionDueAt(topology, failover);
   // Without the leader's tick interval, `dueAt` is only the time at which this process read the event.
   const isTickUnknown = dueAt === failover.since;
   const earliestPromotion = isTickUnknown ? failover.selectedAt + minTickMs : dueAt;
-  return earliestPromotion - marginMs - extraLeaderLatencyMs(t, failover.leader);
+  return earliestPromotion - marginMs - extraLeaderLatencyMs(topology, failover.leader);
 }
 
 /**
  * If the leader sentinel is farther away than the master, a write can be acknowledged to this process before it reaches
  * a replica in the leader's zone.
  */
-function extraLeaderLatencyMs(t: Topology, leader: string): number {
-  const master = t.master && t.roles.get(addressKey(t.master));
-  return Math.max(0, oneWayLatencyMs(t, leader) - (master?.roundTripMs ?? 0) / 2);
+function extraLeaderLatencyMs(topology: Topology, leader: string): number {
+  const master = topology.master && topology.roles.get(addressKey(topology.master));
+  return Math.max(0, oneWayLatencyMs(topology, leader) - (master?.roundTripMs ?? 0) / 2);
 }

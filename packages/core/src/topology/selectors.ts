@@ -11,8 +11,8 @@ import {
 import { eventsCommand } from './queries.ts';
 import type { Failover, FailoverPhases, Provisional, Topology } from './topology.ts';
 
-export function isMaster(t: Topology, address: NodeAddress): boolean {
-  return t.master !== undefined && sameAddress(t.master, address);
+export function isMaster(topology: Topology, address: NodeAddress): boolean {
+  return topology.master !== undefined && sameAddress(topology.master, address);
 }
 
 /** The maximum age of a `ROLE` reply that a move can be based on. */
@@ -22,10 +22,11 @@ export const freshRoleMs = 250;
  * The failover in progress, unless a newer one has superseded it. That is the case if its leader has a lower config
  * epoch than our master.
  */
-export function activeFailover(t: Topology): Failover | undefined {
-  const { failover } = t;
-  const report = failover && t.sentinels.get(failover.leader)?.report;
-  const isSuperseded = report && report.askedAt >= failover.since && report.configEpoch < t.configEpoch;
+export function activeFailover(topology: Topology): Failover | undefined {
+  const { failover } = topology;
+  const report = failover && topology.sentinels.get(failover.leader)?.report;
+  const isSuperseded =
+    report && report.askedAt >= failover.since && report.configEpoch < topology.configEpoch;
   return isSuperseded ? undefined : failover;
 }
 
@@ -43,42 +44,43 @@ export const announcementTimeoutMs = 1500;
 
 export { minTickMs };
 
-export function oneWayLatencyMs(t: Topology, sentinel: string): number {
-  return (t.sentinels.get(sentinel)?.report?.roundTripMs ?? 0) / 2;
+export function oneWayLatencyMs(topology: Topology, sentinel: string): number {
+  return (topology.sentinels.get(sentinel)?.report?.roundTripMs ?? 0) / 2;
 }
 
 /**
  * The earliest time of the promotion. The leader selects the candidate at one tick and promotes it at the next, and
  * its report contains the current tick interval.
  */
-export function promotionDueAt(t: Topology, failover: Failover): number {
+export function promotionDueAt(topology: Topology, failover: Failover): number {
   const { leader, leaderLost, since, selectedAt } = failover;
-  const report = t.sentinels.get(leader)?.report;
+  const report = topology.sentinels.get(leader)?.report;
   if (selectedAt === undefined || report?.tickMs === undefined || leaderLost || isPromotionSent(failover))
     return since;
   return selectedAt + (report.askedAt >= since ? report.tickMs : minTickMs);
 }
 
 /** Whether the candidate has reported the role `master` since it can have been promoted. */
-export function isPromoted(t: Topology, { candidate, promotingSince = Infinity }: Failover): boolean {
-  const role = t.roles.get(addressKey(candidate));
+export function isPromoted(topology: Topology, { candidate, promotingSince = Infinity }: Failover): boolean {
+  const role = topology.roles.get(addressKey(candidate));
   return role?.kind === 'master' && role.at >= promotingSince;
 }
 
 /** Whether the candidate may be promoted, or catch up with the master, at any moment. */
-export function needsFastPolling(t: Topology, failover: Failover, now: number): boolean {
-  if (isPromoted(t, failover)) return false;
+export function needsFastPolling(topology: Topology, failover: Failover, now: number): boolean {
+  if (isPromoted(topology, failover)) return false;
   // Without `INFO`, only the candidate's last offset before the promotion shows what it has.
-  if (t.verified && t.hold?.reason === 'failover' && t.offsets.id === undefined) return true;
-  return now >= promotionDueAt(t, failover) || (t.verified && failover.inSyncAt === undefined);
+  if (topology.verified && topology.hold?.reason === 'failover' && topology.offsets.id === undefined)
+    return true;
+  return now >= promotionDueAt(topology, failover) || (topology.verified && failover.inSyncAt === undefined);
 }
 
 /**
  * Whether another sentinel may demote the candidate right after its promotion. That happens if the sentinel considers
  * it a former master, and polls its role before learning of the promotion.
  */
-export function mayBeDemotedAgain(t: Topology, { leader, candidate }: Failover): boolean {
-  return reportingSentinels(t.sentinels).some(
+export function mayBeDemotedAgain(topology: Topology, { leader, candidate }: Failover): boolean {
+  return reportingSentinels(topology.sentinels).some(
     ([key, report]) => key !== leader && report.undemoted.some((one) => sameAddress(one, candidate)),
   );
 }
@@ -87,24 +89,29 @@ export function mayBeDemotedAgain(t: Topology, { leader, candidate }: Failover):
  * The start of the timeout for the sentinels to confirm a provisional master. It restarts when the master returns
  * from an outage, because the leader may come back later than the other sentinels.
  */
-export function provisionalSince(t: Topology, { since }: Provisional): number {
-  const role = t.master && t.roles.get(addressKey(t.master));
+export function provisionalSince(topology: Topology, { since }: Provisional): number {
+  const role = topology.master && topology.roles.get(addressKey(topology.master));
   return role?.kind === 'master' ? Math.max(since, role.since) : since;
 }
 
 /** The master to return to if the leader has disconnected, or has abandoned the provisional master. */
-export function undoTarget(t: Topology): ReportedMaster | undefined {
-  const provisional = t.provisional;
+export function undoTarget(topology: Topology): ReportedMaster | undefined {
+  const provisional = topology.provisional;
   if (provisional === undefined) return undefined;
-  if (!provisional.leaderLost && !provisional.aborted && !leaderReportsNoFailover(t, provisional))
+  if (!provisional.leaderLost && !provisional.aborted && !leaderReportsNoFailover(topology, provisional))
     return undefined;
-  const rival = reportedMasters(t.sentinels)[0];
-  return rival && !isMaster(t, rival.address) && isReportedByMajority(t, rival.address) ? rival : undefined;
+  const rival = reportedMasters(topology.sentinels)[0];
+  return rival && !isMaster(topology, rival.address) && isReportedByMajority(topology, rival.address)
+    ? rival
+    : undefined;
 }
 
 /** Whether a report that was requested after `since` shows that the leader's failover is over. */
-export function leaderReportsNoFailover(t: Topology, claim: { leader: string; since: number }): boolean {
-  const report = t.sentinels.get(claim.leader)?.report;
+export function leaderReportsNoFailover(
+  topology: Topology,
+  claim: { leader: string; since: number },
+): boolean {
+  const report = topology.sentinels.get(claim.leader)?.report;
   return report !== undefined && !report.leading && report.askedAt > claim.since;
 }
 
@@ -112,22 +119,22 @@ export function leaderReportsNoFailover(t: Topology, claim: { leader: string; si
  * The new master that the sentinels report; `undefined` if they report the current one, or their reports are
  * outdated.
  */
-export function announced(t: Topology, now: number): ReportedMaster | undefined {
-  const best = preferred(t);
+export function announced(topology: Topology, now: number): ReportedMaster | undefined {
+  const best = preferred(topology);
   if (best === undefined) return undefined;
-  if (t.master === undefined) return best;
-  if (sameAddress(best.address, t.master)) return undefined;
-  if (t.provisional && best.configEpoch <= t.provisional.epochBefore) return undefined;
-  if (isTied(t, best)) return undefined;
-  if (best.configEpoch >= t.configEpoch) return best;
+  if (topology.master === undefined) return best;
+  if (sameAddress(best.address, topology.master)) return undefined;
+  if (topology.provisional && best.configEpoch <= topology.provisional.epochBefore) return undefined;
+  if (isTied(topology, best)) return undefined;
+  if (best.configEpoch >= topology.configEpoch) return best;
   // A lower epoch is normally outdated. It counts if the sentinels were reset or set up again.
-  const isMajority = best.supporters.length >= majorityOf(voters(t.sentinels).length);
-  return isMajority || wasRecreated(t, best, now) ? best : undefined;
+  const isMajority = best.supporters.length >= majorityOf(voters(topology.sentinels).length);
+  return isMajority || wasRecreated(topology, best, now) ? best : undefined;
 }
 
 /** Whether at least as many sentinels report the current master, with the same config epoch. */
-function isTied(t: Topology, { configEpoch, supporters }: ReportedMaster): boolean {
-  const ours = reportedMasters(t.sentinels).find(({ address }) => isMaster(t, address));
+function isTied(topology: Topology, { configEpoch, supporters }: ReportedMaster): boolean {
+  const ours = reportedMasters(topology.sentinels).find(({ address }) => isMaster(topology, address));
   return ours?.configEpoch === configEpoch && ours.supporters.length >= supporters.length;
 }
 
@@ -138,14 +145,14 @@ export const recreatedAfterMs = 5000;
  * Whether the deployment appears to have been set up again: its master stays down, and every reachable sentinel
  * reports another one. A majority of the old sentinels may never come back.
  */
-function wasRecreated(t: Topology, { supporters }: ReportedMaster, now: number): boolean {
-  const { downAt = now } = currentPhases(t);
-  const role = t.master && t.roles.get(addressKey(t.master));
+function wasRecreated(topology: Topology, { supporters }: ReportedMaster, now: number): boolean {
+  const { downAt = now } = currentPhases(topology);
+  const role = topology.master && topology.roles.get(addressKey(topology.master));
   const isGone = role?.kind === 'unreachable' && now - downAt >= recreatedAfterMs;
   return (
     isGone &&
-    t.settings.onMinority === 'continue' &&
-    supporters.length === reportingSentinels(t.sentinels).length
+    topology.settings.onMinority === 'continue' &&
+    supporters.length === reportingSentinels(topology.sentinels).length
   );
 }
 
@@ -153,62 +160,66 @@ function wasRecreated(t: Topology, { supporters }: ReportedMaster, now: number):
  * The reported master with the highest config epoch. The majority's master wins instead if that node is not a master
  * or is unrelated to the deployment, so that one faulty sentinel cannot override the others.
  */
-function preferred(t: Topology): ReportedMaster | undefined {
-  const reported = reportedMasters(settledViews(t));
+function preferred(topology: Topology): ReportedMaster | undefined {
+  const reported = reportedMasters(settledViews(topology));
   const [best] = reported;
   if (best === undefined || reported.length === 1) return best;
-  const majority = majorityOf(voters(t.sentinels).length);
+  const majority = majorityOf(voters(topology.sentinels).length);
   const agreed = reported.find(({ supporters }) => supporters.length >= majority);
-  return agreed && (unconfirmedReportedMaster(t) || isUnrelated(t, best, agreed)) ? agreed : best;
+  return agreed && (unconfirmedReportedMaster(topology) || isUnrelated(topology, best, agreed))
+    ? agreed
+    : best;
 }
 
 /** Whether two groups of sentinels both list replicas, but have no node in common. No failover leads to that. */
-function isUnrelated(t: Topology, a: ReportedMaster, b: ReportedMaster): boolean {
+function isUnrelated(topology: Topology, a: ReportedMaster, b: ReportedMaster): boolean {
   const nodesOf = ({ address, supporters }: ReportedMaster): string[] =>
-    [address, ...supporters.flatMap((key) => t.sentinels.get(key)?.report?.replicas ?? [])].map(addressKey);
+    [address, ...supporters.flatMap((key) => topology.sentinels.get(key)?.report?.replicas ?? [])].map(
+      addressKey,
+    );
   const [first, second] = [nodesOf(a), new Set(nodesOf(b))];
   return first.length > 1 && second.size > 1 && !first.some((key) => second.has(key));
 }
 
 /** The reported master with the highest config epoch, if that node has since failed its role check. */
-export function unconfirmedReportedMaster(t: Topology): NodeAddress | undefined {
-  const best = reportedMasters(settledViews(t))[0];
-  const role = best && t.roles.get(addressKey(best.address));
+export function unconfirmedReportedMaster(topology: Topology): NodeAddress | undefined {
+  const best = reportedMasters(settledViews(topology))[0];
+  const role = best && topology.roles.get(addressKey(best.address));
   if (role === undefined || role.kind === 'master') return undefined;
   // A node that is briefly unreachable may still become the next master.
-  if (role.kind === 'unreachable' && t.master !== undefined) return undefined;
-  const reportTimes = best?.supporters.map((key) => t.sentinels.get(key)?.report?.askedAt ?? 0) ?? [];
+  if (role.kind === 'unreachable' && topology.master !== undefined) return undefined;
+  const reportTimes = best?.supporters.map((key) => topology.sentinels.get(key)?.report?.askedAt ?? 0) ?? [];
   return role.at > Math.max(...reportTimes) ? best?.address : undefined;
 }
 
 /** With `switchOn: 'announcement'`, a leader's report counts only after its failover has ended. */
-export function settledViews(t: Topology): Topology['sentinels'] {
-  if (t.settings.switchOn === 'promotion') return t.sentinels;
-  const done = [...t.sentinels].filter(([, view]) => !view.report?.leading);
-  return done.length === t.sentinels.size ? t.sentinels : new Map(done);
+export function settledViews(topology: Topology): Topology['sentinels'] {
+  if (topology.settings.switchOn === 'promotion') return topology.sentinels;
+  const done = [...topology.sentinels].filter(([, view]) => !view.report?.leading);
+  return done.length === topology.sentinels.size ? topology.sentinels : new Map(done);
 }
 
-export function isReportedByMajority(t: Topology, address: NodeAddress): boolean {
-  const reporting = reportingSentinels(t.sentinels);
+export function isReportedByMajority(topology: Topology, address: NodeAddress): boolean {
+  const reporting = reportingSentinels(topology.sentinels);
   const supporters = reporting.filter(([, report]) => report.master && sameAddress(report.master, address));
   return supporters.length * 2 > reporting.length;
 }
 
-export function hasFreshMasterRole(t: Topology, address: NodeAddress, now: number): boolean {
-  const role = t.roles.get(addressKey(address));
+export function hasFreshMasterRole(topology: Topology, address: NodeAddress, now: number): boolean {
+  const role = topology.roles.get(addressKey(address));
   if (role?.kind !== 'master' || now - role.at > freshRoleMs) return false;
-  return role.detail !== 'nothing' || isReportedByMajority(t, address);
+  return role.detail !== 'nothing' || isReportedByMajority(topology, address);
 }
 
 /** The node that the demoted master now replicates from. Without Sentinel, all nodes are polled instead. */
-export function successorOf(t: Topology): NodeAddress | undefined {
-  const role = t.master && t.roles.get(addressKey(t.master));
-  return role?.kind === 'replica' && !t.settings.standalone ? role.of : undefined;
+export function successorOf(topology: Topology): NodeAddress | undefined {
+  const role = topology.master && topology.roles.get(addressKey(topology.master));
+  return role?.kind === 'replica' && !topology.settings.standalone ? role.of : undefined;
 }
 
-export function isDemoted(t: Topology): boolean {
-  const role = t.master && t.roles.get(addressKey(t.master));
-  return role?.kind === 'replica' && (role.of !== undefined || t.settings.standalone === true);
+export function isDemoted(topology: Topology): boolean {
+  const role = topology.master && topology.roles.get(addressKey(topology.master));
+  return role?.kind === 'replica' && (role.of !== undefined || topology.settings.standalone === true);
 }
 
 /** Whether `SUBSCRIBE` is denied, so that the sentinels have to be polled. */
@@ -226,14 +237,14 @@ export function isReachable(view: SentinelView): boolean {
 }
 
 /** When the minority state begins: the time at which a majority has been unreachable for `minorityAfterMs`. */
-export function minoritySince(t: Topology): number {
-  const all = voters(t.sentinels);
+export function minoritySince(topology: Topology): number {
+  const all = voters(topology.sentinels);
   const missing = all.filter((view) => !isReachable(view)).map((view) => view.lastSeenAt);
   const decisive = missing.sort((a, b) => a - b)[all.length - majorityOf(all.length)];
-  return decisive === undefined ? Infinity : decisive + t.settings.minorityAfterMs;
+  return decisive === undefined ? Infinity : decisive + topology.settings.minorityAfterMs;
 }
 
 /** The phases of the current failover. Phases that ended in a move belong to an earlier one. */
-export function currentPhases(t: Topology): FailoverPhases {
-  return t.phases.movedAt === undefined ? t.phases : {};
+export function currentPhases(topology: Topology): FailoverPhases {
+  return topology.phases.movedAt === undefined ? topology.phases : {};
 }

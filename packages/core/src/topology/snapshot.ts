@@ -59,20 +59,22 @@ export interface TopologySnapshot {
   readonly minority: boolean;
 }
 
-export function snapshot(name: string, t: Topology): TopologySnapshot {
+export function snapshot(name: string, topology: Topology): TopologySnapshot {
   return Object.freeze({
     name,
-    phase: phaseOf(t),
-    master: t.master && freeze(t.master),
-    verified: t.verified,
-    candidate: t.failover && freeze(t.failover.candidate),
-    replicas: Object.freeze(replicasOf(t)),
-    promotableReplicas: t.promotableReplicas,
-    unfit: t.unfit,
-    lacksReplicas: t.lacksReplicas,
-    sentinels: Object.freeze(t.settings.standalone ? [] : [...t.sentinels.values()].map(statusOf)),
-    configEpoch: t.configEpoch,
-    minority: t.minority,
+    phase: phaseOf(topology),
+    master: topology.master && freeze(topology.master),
+    verified: topology.verified,
+    candidate: topology.failover && freeze(topology.failover.candidate),
+    replicas: Object.freeze(replicasOf(topology)),
+    promotableReplicas: topology.promotableReplicas,
+    unfit: topology.unfit,
+    lacksReplicas: topology.lacksReplicas,
+    sentinels: Object.freeze(
+      topology.settings.standalone ? [] : [...topology.sentinels.values()].map(statusOf),
+    ),
+    configEpoch: topology.configEpoch,
+    minority: topology.minority,
   });
 }
 
@@ -102,10 +104,10 @@ function hasSameRoles({ roles: before }: Topology, { roles: after }: Topology): 
   );
 }
 
-function phaseOf(t: Topology): Phase {
-  if (t.master === undefined) return 'discovering';
-  if (t.hold) return 'holding';
-  return t.provisional ? 'provisional' : 'following';
+function phaseOf(topology: Topology): Phase {
+  if (topology.master === undefined) return 'discovering';
+  if (topology.hold) return 'holding';
+  return topology.provisional ? 'provisional' : 'following';
 }
 
 function statusOf(view: SentinelView): SentinelStatus {

@@ -2,7 +2,7 @@ import type { NodeAddress } from '../address.ts';
 import type { Restriction } from '../auth/permissions.ts';
 import type { SentinelViews, SentinelView } from './consensus.ts';
 import type { LastWrite } from './last-write.ts';
-import type { History, Loss, Offsets, Replication } from './replication.ts';
+import type { ReplicationPosition, Loss, Offsets, Replication } from './replication.ts';
 import type { HoldReason, MoveReason, ReleaseReason } from './follower.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
 import type { Instance, NodeRole } from './node-role.ts';
@@ -81,7 +81,7 @@ export interface FailoverPhases {
 /** What the resolver knows about the promotion of the node to which it moves. */
 export interface Promotion {
   /** How far the node got in the old master's replication stream. `undefined` if the user may not run `INFO`. */
-  readonly position: History | undefined;
+  readonly position: ReplicationPosition | undefined;
   /** Whether the old master has replied to a query that was sent after the promotion. */
   readonly hasOldMasterSurvived: boolean;
 }

@@ -15,14 +15,16 @@ const unknownLeader = '';
  * Treats a watched replica that reports the role `master` as the candidate of a failover whose leader is unreachable.
  * Traffic is then held until the announcement. It does not move earlier, because an operator may have promoted the node.
  */
-export function detectPromotion(t: Topology, now: number): Topology {
-  if (t.master === undefined) return t;
-  if (t.failover)
-    return isFalseAlarm(t, t.failover) ? { ...t, failover: undefined, cancelReason: 'confirmed' } : t;
-  const promoted = watchedReplicas(t, now)
-    .flatMap((replica) => t.roles.get(addressKey(replica)) ?? [])
-    .find((role) => now < role.since + announcementTimeoutMs && mayBePromoted(t, role));
-  if (promoted === undefined) return t;
+export function detectPromotion(topology: Topology, now: number): Topology {
+  if (topology.master === undefined) return topology;
+  if (topology.failover)
+    return isFalseAlarm(topology, topology.failover)
+      ? { ...topology, failover: undefined, cancelReason: 'confirmed' }
+      : topology;
+  const promoted = watchedReplicas(topology, now)
+    .flatMap((replica) => topology.roles.get(addressKey(replica)) ?? [])
+    .find((role) => now < role.since + announcementTimeoutMs && mayBePromoted(topology, role));
+  if (promoted === undefined) return topology;
   const { address, since } = promoted;
   const failover: Failover = {
     leader: unknownLeader,
@@ -34,21 +36,21 @@ export function detectPromotion(t: Topology, now: number): Topology {
     inSyncAt: undefined,
     promotingSince: since,
   };
-  return { ...t, failover, phases: { ...currentPhases(t), promotedAt: since } };
+  return { ...topology, failover, phases: { ...currentPhases(topology), promotedAt: since } };
 }
 
-function isFalseAlarm(t: Topology, { leader, candidate }: Failover): boolean {
-  const role = t.roles.get(addressKey(candidate));
-  return leader === unknownLeader && role?.kind === 'master' && !mayBePromoted(t, role);
+function isFalseAlarm(topology: Topology, { leader, candidate }: Failover): boolean {
+  const role = topology.roles.get(addressKey(candidate));
+  return leader === unknownLeader && role?.kind === 'master' && !mayBePromoted(topology, role);
 }
 
 /** Sentinels also list a former master as a replica, before they demote it. */
-function mayBePromoted(t: Topology, role: RoleReport): boolean {
+function mayBePromoted(topology: Topology, role: RoleReport): boolean {
   if (role.kind !== 'master' || role.detail === 'nothing') return false;
-  if (t.formerMasters.some(({ address }) => sameAddress(address, role.address))) return false;
+  if (topology.formerMasters.some(({ address }) => sameAddress(address, role.address))) return false;
   if (role.history === undefined) return true;
   // Every promotion leaves a second replication ID. The master's second ID is that of its predecessor.
-  const master = t.master && t.roles.get(addressKey(t.master));
+  const master = topology.master && topology.roles.get(addressKey(topology.master));
   const predecessor = master?.kind === 'master' ? master.before?.id : undefined;
   return role.before !== undefined && predecessor !== role.history.id && predecessor !== role.before.id;
 }

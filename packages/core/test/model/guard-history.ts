@@ -100,10 +100,12 @@ function injectFault(world: Deployment, guards: readonly GuardAgent[], fault: Gu
       return world[fault.at][fault.which]?.[fault.what]();
     case 'restart':
       master?.crash();
-      return void clock.after(fault.afterMs, () => master?.revive());
+      clock.after(fault.afterMs, () => master?.revive());
+      return;
     case 'lag':
       if (master) network.cut(master.name, fault.replica);
-      return void clock.after(fault.lagMs, () => master?.crash());
+      clock.after(fault.lagMs, () => master?.crash());
+      return;
     case 'leader':
       // A known limit, see docs/guard.md: a sentinel that missed the election may start a second failover. So the
       // leader only crashes once all sentinels have voted.

@@ -89,7 +89,10 @@ export class Stream {
 
   #deliver(): void {
     if (this.#closed) return;
-    if (this.#isBlocked()) return void this.#clock.after(retransmitMs, () => this.#deliver());
+    if (this.#isBlocked()) {
+      this.#clock.after(retransmitMs, () => this.#deliver());
+      return;
+    }
     this.#waiting.shift()?.();
   }
 }

@@ -63,7 +63,10 @@ export class SentinelLink {
   ask(): void {
     const session = this.#session;
     if (session === undefined) return;
-    if (this.#pendingQuery !== 'no') return void (this.#pendingQuery = 'again');
+    if (this.#pendingQuery !== 'no') {
+      this.#pendingQuery = 'again';
+      return;
+    }
     this.#pendingQuery = 'once';
     const askedAt = this.#world.clock.now;
     const cancelDeadline = this.#world.client.after(linkTimings.commandTimeoutMs, () =>

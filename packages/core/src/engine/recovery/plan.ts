@@ -1,5 +1,5 @@
 import { isDemotion } from '../../commands/server-errors.ts';
-import type { History } from '../../topology/replication.ts';
+import type { ReplicationPosition } from '../../topology/replication.ts';
 import { errorOf, type Exchange } from '../exchange.ts';
 import {
   acknowledgesWrite,
@@ -36,7 +36,7 @@ export interface Evidence {
   /** The old master closed the connection in order and sent no further reply, so it has run no further command. */
   readonly wasSilent: boolean;
   /** The offset in the old master's replication stream at which the new master was promoted. */
-  readonly promotedAt: History | undefined;
+  readonly promotedAt: ReplicationPosition | undefined;
 }
 
 /** Returns the outcome of each exchange whose reply the client has not yet received. */
@@ -124,7 +124,10 @@ function dependsOnData({ sent: { command }, session }: Exchange): boolean {
 }
 
 /** Whether the promoted node has the old master's replication stream up to `end`. */
-export function hasReached(promotedAt: History | undefined, end: History | undefined): boolean {
+export function hasReached(
+  promotedAt: ReplicationPosition | undefined,
+  end: ReplicationPosition | undefined,
+): boolean {
   return end !== undefined && end.id === promotedAt?.id && end.offset <= promotedAt.offset;
 }
 

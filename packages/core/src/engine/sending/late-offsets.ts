@@ -1,4 +1,4 @@
-import type { History } from '../../topology/replication.ts';
+import type { ReplicationPosition } from '../../topology/replication.ts';
 import { isBlocked, type Connection } from '../connection.ts';
 import type { Engine } from '../state.ts';
 import { beginBatch, writeBatch, type Draft } from './batch.ts';
@@ -37,7 +37,7 @@ export function addLateOffsetQuery(draft: Draft): void {
     addOffsetQuery(draft, (position) => recordOffset(connection, position));
 }
 
-function recordOffset({ reader }: Connection, position: History | undefined): void {
+function recordOffset({ reader }: Connection, position: ReplicationPosition | undefined): void {
   for (const { exchange } of reader.messages.toArray()) {
     if (!exchange) continue;
     exchange.offsets ??= { before: undefined, after: undefined };

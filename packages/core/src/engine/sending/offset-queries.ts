@@ -1,4 +1,4 @@
-import type { History } from '../../topology/replication.ts';
+import type { ReplicationPosition } from '../../topology/replication.ts';
 import type { Connection } from '../connection.ts';
 import { createRequest, type Request } from '../protocol/request.ts';
 import type { Engine } from '../state.ts';
@@ -24,7 +24,7 @@ export interface OffsetQuery {
   readonly onReply: (text: string) => void;
 }
 
-type OnOffset = (position: History | undefined) => void;
+type OnOffset = (position: ReplicationPosition | undefined) => void;
 
 export function canQueryOffset(engine: Engine, { denied }: Connection): boolean {
   return !denied.has('info') && !engine.facts.isAlone();
@@ -62,7 +62,11 @@ function idForRole(
   return now - lastInfo.at < maxIdAgeMs ? lastInfo.id : undefined;
 }
 
-function readInfo(engine: Engine, { offsetQueries, denied }: Connection, reply: string): History | undefined {
+function readInfo(
+  engine: Engine,
+  { offsetQueries, denied }: Connection,
+  reply: string,
+): ReplicationPosition | undefined {
   if (isDenied(reply)) denied.add('info');
   const [, id, offset] = offsetInInfo.exec(reply) ?? [];
   offsetQueries.lastInfo = id === undefined ? undefined : { id, at: engine.now };
@@ -70,7 +74,7 @@ function readInfo(engine: Engine, { offsetQueries, denied }: Connection, reply: 
 }
 
 /** Some servers leave the offset out, which is treated like a missing permission. */
-function readRole({ denied }: Connection, id: string, reply: string): History | undefined {
+function readRole({ denied }: Connection, id: string, reply: string): ReplicationPosition | undefined {
   const [, offset] = offsetInRole.exec(reply) ?? [];
   if (offset === undefined) denied.add('role');
   return offset === undefined ? undefined : { id, offset: Number(offset) };
