@@ -27,7 +27,7 @@ export const allowsReadsBrand: unique symbol = Symbol.for('switchmaster.allows-r
 export const confirmUntilBrand: unique symbol = Symbol.for('switchmaster.confirm-until');
 /** The method of a sentinel set that returns its {@link NodeDefaults}. Older copies lack it. */
 export const nodeDefaultsBrand: unique symbol = Symbol.for('switchmaster.node-defaults');
-// `topology/` imports nothing from here, so the brands of the `switch` event are in `topology/lossless.ts`.
+// `topology/` imports nothing from here, so the brands of the `switch` event are in `topology/loss/lossless.ts`.
 
 export function hasBrand(value: unknown, brand: symbol): boolean {
   return typeof value === 'object' && value !== null && brand in value;

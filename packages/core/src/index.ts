@@ -53,10 +53,10 @@ export type {
   SentinelEvent,
   StaleMasterEvent,
   SwitchEvent,
-} from './topology/events.ts';
-export type { GuardEvent, GuardReason } from './topology/guard-event.ts';
-export type { Replica } from './topology/sentinel-messages.ts';
-export type { Phase, SentinelStatus, TopologySnapshot } from './topology/snapshot.ts';
+} from './topology/reporting/events.ts';
+export type { GuardEvent, GuardReason } from './topology/reporting/guard-event.ts';
+export type { Replica } from './topology/replies/sentinel-messages.ts';
+export type { Phase, SentinelStatus, TopologySnapshot } from './topology/reporting/snapshot.ts';
 export type { FailoverPhases } from './topology/topology.ts';
 
 export { ScanCursors } from './connection/scan-cursors.ts';
@@ -64,7 +64,13 @@ export { createServers, type ServerConnection, type Servers } from './adapter/se
 export { createClientFactory } from './factory/client-factory.ts';
 export type { CallFailure, ClientFactory, ClientFactoryOptions, RunOptions } from './factory/types.ts';
 export { applyDueHolds } from './event-loop/due-holds.ts';
-export type { Follower, HeldCommands, HoldReason, MoveReason, ReleaseReason } from './topology/follower.ts';
+export type {
+  Follower,
+  HeldCommands,
+  HoldReason,
+  MoveReason,
+  ReleaseReason,
+} from './topology/reporting/follower.ts';
 export { ReplyError, type Reply } from './wire/resp/reply.ts';
 export { addressOf } from './wire/socket-address.ts';
 

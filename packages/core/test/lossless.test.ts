@@ -1,7 +1,7 @@
 import { eventually, startCluster, until } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { confirmWrite, createResolver, type LossEvent, type SwitchEvent } from '../src/index.ts';
-import { keepsCheckedWrites } from '../src/topology/lossless.ts';
+import { keepsCheckedWrites } from '../src/topology/loss/lossless.ts';
 
 it.each([
   ['has', true],

@@ -183,7 +183,7 @@ it('the events table lists every event and its diagnostics channel', async () =>
   await using resolver = createResolver({ name: 'mymaster', sentinels: ['127.0.0.1:1'] });
   const { events } = new Recorder(resolver);
   expect([...table('events').keys()].sort()).toEqual(Object.keys(events).sort());
-  const source = await readFile(new URL('../src/topology/events.ts', import.meta.url), 'utf8');
+  const source = await readFile(new URL('../src/topology/reporting/events.ts', import.meta.url), 'utf8');
   const [, messages = ''] = /interface DiagnosticMessages {([^}]*)}/.exec(source) ?? [];
   const channels = [...messages.matchAll(/([\w-]+)'?: /g)].map(([, name]) => `switchmaster:${name}`);
   expect(new Set([...table('events').values()].flatMap(([channel]) => channel || []))).toEqual(
@@ -192,7 +192,7 @@ it('the events table lists every event and its diagnostics channel', async () =>
 });
 
 it('the guard page lists every reason', async () => {
-  const source = await readFile(new URL('../src/topology/guard-event.ts', import.meta.url), 'utf8');
+  const source = await readFile(new URL('../src/topology/reporting/guard-event.ts', import.meta.url), 'utf8');
   const reasons = [...source.matchAll(/^ {2}\| '([\w-]+)'/gm)].map(([, reason = '']) => reason);
   expect(reasons).toContain('grace');
   expect(reasons.filter((reason) => !readme.includes(`| \`${reason}\` `))).toEqual([]);

@@ -9,8 +9,8 @@ import { ReplyCheck, type ReplyCheckFacts } from './reply-check.ts';
 
 /**
  * For this long after the sockets were last polled, a promotion cannot have happened without the resolver knowing. The
- * leader sentinel publishes its first event at least 104 ms before the promotion, and `+selected-slave` at least 52 ms
- * before it. The difference is a margin for network latency.
+ * leader sentinel publishes its first event `minTimeToPromotionMs` or more before the promotion, and `+selected-slave`
+ * `minTickMs` or more before it. The difference is a margin for network latency.
  */
 const noticeMs = { usual: 50, duringFailover: 10 } as const;
 

@@ -1,8 +1,8 @@
 import type { NodeAddress } from '../address.ts';
 import type { ReplyCheckFacts } from '../connection/reply-check.ts';
 import type { SwitchmasterError } from '../errors.ts';
-import type { ReplicationPosition } from '../topology/replication.ts';
-import type { TopologySnapshot } from '../topology/snapshot.ts';
+import type { ReplicationPosition } from '../topology/replies/replication.ts';
+import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
 import type { Credentials } from '../auth/credentials.ts';
 import type { Connection, Peer } from './connection.ts';
 import type { Batch } from './exchange.ts';

@@ -1,5 +1,5 @@
 import type { PollMark } from '../event-loop/poll-clock.ts';
-import type { ReplicationPosition } from '../topology/replication.ts';
+import type { ReplicationPosition } from '../topology/replies/replication.ts';
 import { other, type Header } from './protocol/header.ts';
 import type { Request } from './protocol/request.ts';
 import type { Result, Session } from './session/session.ts';

@@ -3,7 +3,7 @@ import { sameAddress, type NodeAddress } from '../address.ts';
 import { after, keepProcessAlive } from '../clock.ts';
 import { applyDueHolds } from '../event-loop/due-holds.ts';
 import type { Resolver } from '../resolver/resolver.ts';
-import type { TopologySnapshot } from '../topology/snapshot.ts';
+import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
 import { ClientHandle } from './client-handle.ts';
 import { ResultGate } from './result-gate.ts';
 import type { FactorySettings } from './types.ts';

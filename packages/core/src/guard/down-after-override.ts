@@ -1,5 +1,5 @@
 import { after, now } from '../clock.ts';
-import { flagsOf } from '../topology/sentinel-messages.ts';
+import { flagsOf } from '../topology/replies/sentinel-messages.ts';
 import { toNumber } from '../wire/resp/fields.ts';
 import { asMap, ReplyError } from '../wire/resp/reply.ts';
 import { minDownAfterMs } from './blockers.ts';

@@ -2,7 +2,7 @@ import { addressKey, formatAddress, type NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
 import { createCloseController } from '../waiters.ts';
 import { isSwitchmasterError, SwitchmasterError } from '../errors.ts';
-import type { GuardEvent } from '../topology/guard-event.ts';
+import type { GuardEvent } from '../topology/reporting/guard-event.ts';
 import { openNode } from '../nodes/node.ts';
 import type { Connection } from '../wire/connection.ts';
 import { authError } from '../wire/handshake-errors.ts';

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { NodeAddress } from '../address.ts';
-import { addressIn, flagsOf, toRows } from '../topology/sentinel-messages.ts';
+import { addressIn, flagsOf, toRows } from '../topology/replies/sentinel-messages.ts';
 import type { Command } from '../wire/command.ts';
 import {
   parseMasterView,

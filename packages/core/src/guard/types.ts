@@ -1,6 +1,6 @@
 import type { NodeAddress } from '../address.ts';
-import type { SentinelViews } from '../topology/consensus.ts';
-import type { GuardEvent, GuardReason } from '../topology/guard-event.ts';
+import type { SentinelViews } from '../topology/master/consensus.ts';
+import type { GuardEvent, GuardReason } from '../topology/reporting/guard-event.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import type { Command } from '../wire/command.ts';
 import type { Reply } from '../wire/resp/reply.ts';

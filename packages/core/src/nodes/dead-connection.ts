@@ -1,5 +1,5 @@
 import { after } from '../clock.ts';
-import type { NodeRole } from '../topology/node-role.ts';
+import type { NodeRole } from '../topology/replies/node-role.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { queryRole, openNode } from './node.ts';

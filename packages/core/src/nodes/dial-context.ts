@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net';
 import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
-import type { ReadCandidates } from '../topology/replicas.ts';
-import type { Fitness } from '../topology/replica-fitness.ts';
-import type { NodeRole } from '../topology/node-role.ts';
+import type { ReadCandidates } from '../topology/replicas/replicas.ts';
+import type { Fitness } from '../topology/replicas/replica-fitness.ts';
+import type { NodeRole } from '../topology/replies/node-role.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { isBusy } from './busy.ts';
@@ -18,7 +18,7 @@ export interface DialContext {
   readonly closing: AbortSignal;
   /** Waits until the master is verified or busy, and traffic is not held. */
   master(signal: AbortSignal): Promise<NodeAddress>;
-  /** See `topology/dial-target.ts` for this method and the next. */
+  /** See `topology/master/dial-target.ts` for this method and the next. */
   nodeToTry(): NodeAddress | undefined;
   noMasterError(): SwitchmasterError | undefined;
   /** Calls `check` after each topology update, until it returns a value. */
@@ -37,7 +37,7 @@ export interface DialContext {
   /** Registers a socket that is handed to a client. */
   trackSocket(socket: Socket, role: ConnectRole): void;
   suspect(address: NodeAddress): void;
-  /** See `explain()` of `topology/diagnosis.ts`. */
+  /** See `explain()` of `topology/reporting/diagnosis.ts`. */
   explain(address: NodeAddress, error: SwitchmasterError): SwitchmasterError;
   /** Adds a node's reply to the topology. */
   recordRole(address: NodeAddress, role: NodeRole): void;

@@ -1,9 +1,9 @@
 import { after, afterIo, now } from '../clock.ts';
 import { isSwitchmasterError } from '../errors.ts';
-import { nextPollDelay, type PollRate } from '../topology/poll-interval.ts';
-import { nodeInfoQueries, type NodeInfo } from '../topology/queries.ts';
-import { parseReplication } from '../topology/replication.ts';
-import { parseRole, type NodeRole } from '../topology/node-role.ts';
+import { nextPollDelay, type PollRate } from '../topology/polling/poll-interval.ts';
+import { nodeInfoQueries, type NodeInfo } from '../topology/replies/queries.ts';
+import { parseReplication } from '../topology/replies/replication.ts';
+import { parseRole, type NodeRole } from '../topology/replies/node-role.ts';
 import type { Unreachable } from '../topology/topology.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';

@@ -1,7 +1,7 @@
 import { addressKey, type NodeAddress } from '../address.ts';
-import type { PollTarget } from '../topology/poll-targets.ts';
-import type { PollRate } from '../topology/poll-interval.ts';
-import type { NodeInfo } from '../topology/queries.ts';
+import type { PollTarget } from '../topology/polling/poll-targets.ts';
+import type { PollRate } from '../topology/polling/poll-interval.ts';
+import type { NodeInfo } from '../topology/replies/queries.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { NodeMonitor, type PollResult, type StaleSocketReason } from './node-monitor.ts';
 

@@ -1,8 +1,13 @@
 import { now } from '../clock.ts';
 import { markTransient, isSwitchmasterError, SwitchmasterError, toSentence } from '../errors.ts';
-import { parseInstance } from '../topology/node-identity.ts';
-import { parseHello, parseRole, type Instance, type NodeRole } from '../topology/node-role.ts';
-import { nodeHelloQuery, nodeInstanceQuery, nodePingQuery, nodeRoleQuery } from '../topology/queries.ts';
+import { parseInstance } from '../topology/identity/node-identity.ts';
+import { parseHello, parseRole, type Instance, type NodeRole } from '../topology/replies/node-role.ts';
+import {
+  nodeHelloQuery,
+  nodeInstanceQuery,
+  nodePingQuery,
+  nodeRoleQuery,
+} from '../topology/replies/queries.ts';
 import { isAuthError } from '../wire/command.ts';
 import { Connection } from '../wire/connection.ts';
 import { describeEndpoint, type Endpoint } from '../wire/dial.ts';

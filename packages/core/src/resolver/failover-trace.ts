@@ -1,5 +1,5 @@
 import { tracingChannel } from 'node:diagnostics_channel';
-import type { HoldEvent, ReleaseEvent, SwitchEvent, toEvent } from '../topology/events.ts';
+import type { HoldEvent, ReleaseEvent, SwitchEvent, toEvent } from '../topology/reporting/events.ts';
 
 /**
  * A message on the tracing channel `switchmaster:failover`. `start` is published at the hold, and `asyncEnd` at the

@@ -12,12 +12,12 @@ import {
 } from '../cross-copy.ts';
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, isSwitchmasterError, SwitchmasterError } from '../errors.ts';
-import type { ResolverEvents } from '../topology/events.ts';
-import type { Follower, FollowerCall } from '../topology/follower.ts';
-import type { NodeRole } from '../topology/node-role.ts';
+import type { ResolverEvents } from '../topology/reporting/events.ts';
+import type { Follower, FollowerCall } from '../topology/reporting/follower.ts';
+import type { NodeRole } from '../topology/replies/node-role.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
-import type { Replica } from '../topology/sentinel-messages.ts';
-import type { TopologySnapshot } from '../topology/snapshot.ts';
+import type { Replica } from '../topology/replies/sentinel-messages.ts';
+import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
 import { connect } from '../nodes/connect.ts';
 import { ClientSockets } from '../nodes/client-sockets.ts';
 import { SpareConnections } from '../nodes/spare-connections.ts';

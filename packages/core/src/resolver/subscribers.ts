@@ -2,9 +2,9 @@ import type { NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
 import { publish } from '../emitter.ts';
 import type { StaleSocketReason } from '../nodes/node-monitor.ts';
-import type { DiagnosticMessages, ResolverEvents, SwitchEvent } from '../topology/events.ts';
-import type { FollowerCall } from '../topology/follower.ts';
-import type { TopologySnapshot } from '../topology/snapshot.ts';
+import type { DiagnosticMessages, ResolverEvents, SwitchEvent } from '../topology/reporting/events.ts';
+import type { FollowerCall } from '../topology/reporting/follower.ts';
+import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
 import type { Restriction } from '../auth/permissions.ts';
 
 /** A resolver's callbacks for its `MasterMonitor`. */

@@ -1,10 +1,10 @@
 import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
 import type { SwitchmasterError } from '../errors.ts';
-import type { ResolverEvents } from '../topology/events.ts';
-import type { Follower } from '../topology/follower.ts';
-import type { Replica } from '../topology/sentinel-messages.ts';
-import type { TopologySnapshot } from '../topology/snapshot.ts';
+import type { ResolverEvents } from '../topology/reporting/events.ts';
+import type { Follower } from '../topology/reporting/follower.ts';
+import type { Replica } from '../topology/replies/sentinel-messages.ts';
+import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
 import type { Attempt } from '../nodes/connect.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { ConnectRole } from '../nodes/dial-context.ts';

@@ -1,7 +1,7 @@
 import { after, afterIo, now } from '../clock.ts';
 import { SwitchmasterError, toSentence } from '../errors.ts';
-import { masterQueries, sentinelPingQuery } from '../topology/queries.ts';
-import { parseReport, type Report } from '../topology/sentinel-messages.ts';
+import { masterQueries, sentinelPingQuery } from '../topology/replies/queries.ts';
+import { parseReport, type Report } from '../topology/replies/sentinel-messages.ts';
 import { backoff, type Backoff } from '../wire/backoff.ts';
 import { isAuthError, type Command } from '../wire/command.ts';
 import type { Connection } from '../wire/connection.ts';

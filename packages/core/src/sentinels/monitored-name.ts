@@ -6,8 +6,8 @@ import {
   noMembers,
   removeSentinel,
   type Membership,
-} from '../topology/membership.ts';
-import type { Report } from '../topology/sentinel-messages.ts';
+} from '../topology/identity/membership.ts';
+import type { Report } from '../topology/replies/sentinel-messages.ts';
 import type { SentinelEntry } from './sentinel-entry.ts';
 import type { SourceListener } from './types.ts';
 

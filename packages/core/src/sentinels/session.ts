@@ -1,7 +1,7 @@
 import { isSwitchmasterError, markWrongServer, SwitchmasterError, toSentence } from '../errors.ts';
-import { sentinelEventsQuery, sentinelIdQuery } from '../topology/queries.ts';
-import { CHANNELS } from '../topology/notices.ts';
-import { maxIdLength } from '../topology/sentinel-messages.ts';
+import { sentinelEventsQuery, sentinelIdQuery } from '../topology/replies/queries.ts';
+import { CHANNELS } from '../topology/replies/notices.ts';
+import { maxIdLength } from '../topology/replies/sentinel-messages.ts';
 import { isUnsupportedOrDenied } from '../wire/command.ts';
 import { Connection } from '../wire/connection.ts';
 import { describeEndpoint, type Endpoint } from '../wire/dial.ts';

@@ -1,8 +1,8 @@
 import type { NodeAddress } from '../address.ts';
 import { hasBrand, sentinelSetBrand, type NodeDefaults } from '../cross-copy.ts';
 import type { SwitchmasterError } from '../errors.ts';
-import type { SentinelEvent } from '../topology/events.ts';
-import type { SentinelStatus } from '../topology/snapshot.ts';
+import type { SentinelEvent } from '../topology/reporting/events.ts';
+import type { SentinelStatus } from '../topology/reporting/snapshot.ts';
 import type { Observation } from '../topology/topology.ts';
 import type { ParsedServerOptions, DialOptions } from '../wire/dial.ts';
 import type { LinkOptions } from './link.ts';

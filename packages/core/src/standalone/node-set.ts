@@ -3,7 +3,7 @@ import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import { after, now, sleep } from '../clock.ts';
 import { createCloseController } from '../waiters.ts';
 import type { SwitchmasterError } from '../errors.ts';
-import type { SentinelView } from '../topology/consensus.ts';
+import type { SentinelView } from '../topology/master/consensus.ts';
 import type { Observation } from '../topology/topology.ts';
 import { queryRole, openNode, type NodeEndpoint } from '../nodes/node.ts';
 import type { ParsedSetOptions, SourceListener } from '../sentinels/types.ts';

@@ -7,8 +7,8 @@ import { isPromotionExpected, msSinceLastPoll } from '../event-loop/event-loop-l
 import { polledThrough } from '../event-loop/poll-clock.ts';
 import { lastStallAt } from '../event-loop/stalls.ts';
 import type { Resolver } from '../resolver/types.ts';
-import { keepsCheckedWrites, keptThrough } from '../topology/lossless.ts';
-import { promotionIn } from '../topology/promotion.ts';
+import { keepsCheckedWrites, keptThrough } from '../topology/loss/lossless.ts';
+import { promotionIn } from '../topology/loss/promotion.ts';
 
 type ResolverFacts = Omit<Facts, 'mayWrite'>;
 

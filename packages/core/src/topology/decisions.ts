@@ -1,5 +1,5 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
-import { majorityOf, reportedMasters, voters, reportingSentinels } from './consensus.ts';
+import { majorityOf, reportedMasters, voters, reportingSentinels } from './master/consensus.ts';
 import {
   announced,
   announcementTimeoutMs,
@@ -16,24 +16,24 @@ import {
   hasFreshMasterRole,
   successorOf,
 } from './selectors.ts';
-import { candidatePollDueAt } from './candidate-connections.ts';
-import { earliestMoveAt } from './coordinated-failover.ts';
-import { discoveryDueAt, mayDiscover } from './discovery.ts';
-import { fewReplicasMs, updateShortage } from './few-replicas.ts';
-import type { MoveReason } from './follower.ts';
-import { recordMasterInstance } from './node-identity.ts';
-import { isKnownOnlyToLeader, needsOtherSentinelUntil } from './leader-on-master-host.ts';
-import { hasAllWritesOfDemotedMaster, lossOf } from './loss.ts';
-import { noOffsets, replicatedThrough } from './offsets.ts';
-import { discountStall, nextHeartbeatAt } from './hold-clock.ts';
-import { holdOrRelease, nextHoldAt } from './holding.ts';
-import { countPromotableReplicas, unusableReadNodes } from './replicas.ts';
+import { candidatePollDueAt } from './polling/candidate-connections.ts';
+import { earliestMoveAt } from './master/coordinated-failover.ts';
+import { discoveryDueAt, mayDiscover } from './master/discovery.ts';
+import { fewReplicasMs, updateShortage } from './holds/few-replicas.ts';
+import type { MoveReason } from './reporting/follower.ts';
+import { recordMasterInstance } from './identity/node-identity.ts';
+import { isKnownOnlyToLeader, needsOtherSentinelUntil } from './master/leader-on-master-host.ts';
+import { hasAllWritesOfDemotedMaster, lossOf } from './loss/loss.ts';
+import { noOffsets, replicatedThrough } from './loss/offsets.ts';
+import { discountStall, nextHeartbeatAt } from './holds/hold-clock.ts';
+import { holdOrRelease, nextHoldAt } from './holds/holding.ts';
+import { countPromotableReplicas, unusableReadNodes } from './replicas/replicas.ts';
 import type { Change, Provisional, MasterChange, Topology, Observation } from './topology.ts';
-import { pollTargets } from './poll-targets.ts';
-import { phasesAtMove, promotionOf } from './promotion.ts';
+import { pollTargets } from './polling/poll-targets.ts';
+import { phasesAtMove, promotionOf } from './loss/promotion.ts';
 import { record, resumeFailover } from './observations.ts';
-import { reportRestart, restartReportDueAt } from './restart.ts';
-import { detectPromotion } from './unannounced-promotion.ts';
+import { reportRestart, restartReportDueAt } from './loss/restart.ts';
+import { detectPromotion } from './master/unannounced-promotion.ts';
 
 /*
  * Sentinel's events can be late, missing or out of order, so no rule reacts to an event. After each observation, all rules

@@ -1,18 +1,19 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
+import { minTickMs } from '../sentinel-timing.ts';
 import type { Restriction } from '../auth/permissions.ts';
-import { reportingSentinels, type SentinelView } from './consensus.ts';
-import { resolveAliases, learnAlias } from './aliases.ts';
-import { hasAcknowledgedSync } from './candidate-connections.ts';
-import { recordRefusal } from './few-replicas.ts';
-import { trackLastWrite } from './last-write.ts';
-import { beginOutage, endOutage } from './master-outage.ts';
-import { recordMasterInstance } from './node-identity.ts';
-import { recordOffset } from './offsets.ts';
-import { fitnessOf } from './replica-fitness.ts';
-import { detectRestart } from './restart.ts';
-import { isMaster, currentPhases, minTickMs, oneWayLatencyMs } from './selectors.ts';
-import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
-import type { NodeRole } from './node-role.ts';
+import { reportingSentinels, type SentinelView } from './master/consensus.ts';
+import { resolveAliases, learnAlias } from './identity/aliases.ts';
+import { hasAcknowledgedSync } from './polling/candidate-connections.ts';
+import { recordRefusal } from './holds/few-replicas.ts';
+import { trackLastWrite } from './loss/last-write.ts';
+import { beginOutage, endOutage } from './master/master-outage.ts';
+import { recordMasterInstance } from './identity/node-identity.ts';
+import { recordOffset } from './loss/offsets.ts';
+import { fitnessOf } from './replicas/replica-fitness.ts';
+import { detectRestart } from './loss/restart.ts';
+import { isMaster, currentPhases, oneWayLatencyMs } from './selectors.ts';
+import type { FailoverStage, Notice, Report } from './replies/sentinel-messages.ts';
+import type { NodeRole } from './replies/node-role.ts';
 import type { Change, Failover, Observation, Topology, Unreachable } from './topology.ts';
 
 /*

@@ -7,8 +7,8 @@ import {
   reportingSentinels,
   type ReportedMaster,
   type SentinelView,
-} from './consensus.ts';
-import { eventsCommand } from './queries.ts';
+} from './master/consensus.ts';
+import { eventsCommand } from './replies/queries.ts';
 import type { Failover, FailoverPhases, Provisional, Topology } from './topology.ts';
 
 export function isMaster(topology: Topology, address: NodeAddress): boolean {
@@ -41,8 +41,6 @@ export function isPromotionSent({ stage }: Failover): boolean {
  * never.
  */
 export const announcementTimeoutMs = 1500;
-
-export { minTickMs };
 
 export function oneWayLatencyMs(topology: Topology, sentinel: string): number {
   return (topology.sentinels.get(sentinel)?.report?.roundTripMs ?? 0) / 2;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { FailoverStage } from '../../src/topology/sentinel-messages.ts';
+import type { FailoverStage } from '../../src/topology/replies/sentinel-messages.ts';
 import { step } from '../../src/topology/decisions.ts';
 import type { Change } from '../../src/topology/topology.ts';
 import {

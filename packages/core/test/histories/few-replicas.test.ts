@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { step } from '../../src/topology/decisions.ts';
-import { diagnose, diagnoseRejectedWrites } from '../../src/topology/diagnosis.ts';
-import type { ReportedReplica } from '../../src/topology/sentinel-messages.ts';
+import { diagnose, diagnoseRejectedWrites } from '../../src/topology/reporting/diagnosis.ts';
+import type { ReportedReplica } from '../../src/topology/replies/sentinel-messages.ts';
 import {
   type ObservationAt,
   type History,

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { addressKey, type NodeAddress } from '../../src/address.ts';
-import type { SentinelView } from '../../src/topology/consensus.ts';
+import type { SentinelView } from '../../src/topology/master/consensus.ts';
 import { nextDeadline, step } from '../../src/topology/decisions.ts';
-import type { WriteCounters } from '../../src/topology/replication.ts';
+import type { WriteCounters } from '../../src/topology/replies/replication.ts';
 import type {
   FailoverStage,
   Notice,
   Peer,
   ReportedReplica,
   ReportedRunId,
-} from '../../src/topology/sentinel-messages.ts';
+} from '../../src/topology/replies/sentinel-messages.ts';
 import {
   emptyTopology,
   type Change,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { NodeAddress } from '../../src/address.ts';
-import { isForeignNode } from '../../src/topology/node-identity.ts';
-import type { NodeRole } from '../../src/topology/node-role.ts';
-import type { ReportedReplica } from '../../src/topology/sentinel-messages.ts';
+import { isForeignNode } from '../../src/topology/identity/node-identity.ts';
+import type { NodeRole } from '../../src/topology/replies/node-role.ts';
+import type { ReportedReplica } from '../../src/topology/replies/sentinel-messages.ts';
 import {
   A,
   B,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { toEvent } from '../../src/topology/events.ts';
-import { keepsCheckedWrites } from '../../src/topology/lossless.ts';
-import { pollTargets } from '../../src/topology/poll-targets.ts';
+import { toEvent } from '../../src/topology/reporting/events.ts';
+import { keepsCheckedWrites } from '../../src/topology/loss/lossless.ts';
+import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
 import {
   A,
   B,

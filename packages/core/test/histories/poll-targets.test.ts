@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { addressKey, type NodeAddress } from '../../src/address.ts';
 import { nextTimeout } from '../../src/topology/decisions.ts';
-import type { ReportedReplica } from '../../src/topology/sentinel-messages.ts';
-import { pollTargets } from '../../src/topology/poll-targets.ts';
+import type { ReportedReplica } from '../../src/topology/replies/sentinel-messages.ts';
+import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
 import type { Topology } from '../../src/topology/topology.ts';
 import {
   A,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ReportedReplica } from '../../src/topology/sentinel-messages.ts';
-import { snapshot } from '../../src/topology/snapshot.ts';
+import type { ReportedReplica } from '../../src/topology/replies/sentinel-messages.ts';
+import { snapshot } from '../../src/topology/reporting/snapshot.ts';
 import {
   A,
   B,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { toEvent } from '../../src/topology/events.ts';
-import { promotionIn } from '../../src/topology/promotion.ts';
+import { toEvent } from '../../src/topology/reporting/events.ts';
+import { promotionIn } from '../../src/topology/loss/promotion.ts';
 import {
   A,
   B,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeAddress } from '../../src/address.ts';
-import { readCandidates, replicasOf } from '../../src/topology/replicas.ts';
-import type { ReportedReplica } from '../../src/topology/sentinel-messages.ts';
+import { readCandidates, replicasOf } from '../../src/topology/replicas/replicas.ts';
+import type { ReportedReplica } from '../../src/topology/replies/sentinel-messages.ts';
 import {
   A,
   B,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnose } from '../../src/topology/diagnosis.ts';
+import { diagnose } from '../../src/topology/reporting/diagnosis.ts';
 import { SwitchmasterError } from '../../src/errors.ts';
 import {
   A,

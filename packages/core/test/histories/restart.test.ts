@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pollTargets } from '../../src/topology/poll-targets.ts';
+import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
 import {
   A,
   B,

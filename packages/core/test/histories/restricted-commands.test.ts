@@ -1,4 +1,4 @@
-import type { RoleDetail } from '../../src/topology/node-role.ts';
+import type { RoleDetail } from '../../src/topology/replies/node-role.ts';
 import type { NodeAddress } from '../../src/address.ts';
 import {
   A,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { safeUntil } from '../../src/topology/safe-until.ts';
+import { safeUntil } from '../../src/topology/holds/safe-until.ts';
 import {
   A,
   B,

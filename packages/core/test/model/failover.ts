@@ -1,6 +1,6 @@
 import type { Vote } from '../../src/guard/queries.ts';
-import { majorityOf } from '../../src/topology/consensus.ts';
-import type { FailoverStage } from '../../src/topology/sentinel-messages.ts';
+import { majorityOf } from '../../src/topology/master/consensus.ts';
+import type { FailoverStage } from '../../src/topology/replies/sentinel-messages.ts';
 import type { Sentinel } from './sentinel.ts';
 
 type State =

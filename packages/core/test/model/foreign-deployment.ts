@@ -1,5 +1,5 @@
-import type { NodeRole } from '../../src/topology/node-role.ts';
-import type { Report } from '../../src/topology/sentinel-messages.ts';
+import type { NodeRole } from '../../src/topology/replies/node-role.ts';
+import type { Report } from '../../src/topology/replies/sentinel-messages.ts';
 import { nodePort } from './redis-node.ts';
 import { sentinelPort } from './sentinel.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { addressKey } from '../../src/address.ts';
-import { pollTargets } from '../../src/topology/poll-targets.ts';
-import type { Notice } from '../../src/topology/sentinel-messages.ts';
+import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
+import type { Notice } from '../../src/topology/replies/sentinel-messages.ts';
 import { emptyTopology, type Observation, type Settings } from '../../src/topology/topology.ts';
 import { VirtualClock } from './clock.ts';
 import { settings } from './history.ts';

@@ -1,5 +1,5 @@
 import type { ListedReplica } from '../../src/guard/queries.ts';
-import type { ReportedRunId } from '../../src/topology/sentinel-messages.ts';
+import type { ReportedRunId } from '../../src/topology/replies/sentinel-messages.ts';
 import type { RedisNode } from './redis-node.ts';
 import type { Sentinel } from './sentinel.ts';
 

@@ -1,5 +1,5 @@
-import { nextPollDelay, type PollRate } from '../../src/topology/poll-interval.ts';
-import type { NodeRole } from '../../src/topology/node-role.ts';
+import { nextPollDelay, type PollRate } from '../../src/topology/polling/poll-interval.ts';
+import type { NodeRole } from '../../src/topology/replies/node-role.ts';
 import type { Unreachable } from '../../src/topology/topology.ts';
 import type { Deployment } from './deployment.ts';
 import { foreignRole } from './foreign-deployment.ts';

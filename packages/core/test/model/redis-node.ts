@@ -1,4 +1,4 @@
-import type { Instance, NodeRole } from '../../src/topology/node-role.ts';
+import type { Instance, NodeRole } from '../../src/topology/replies/node-role.ts';
 import type { Deployment } from './deployment.ts';
 import { Server } from './server.ts';
 

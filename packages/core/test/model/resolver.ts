@@ -1,10 +1,10 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../src/address.ts';
 import { nextDeadline, step } from '../../src/topology/decisions.ts';
-import { admit, identityOf, noMembers } from '../../src/topology/membership.ts';
-import { isForeignNode } from '../../src/topology/node-identity.ts';
+import { admit, identityOf, noMembers } from '../../src/topology/identity/membership.ts';
+import { isForeignNode } from '../../src/topology/identity/node-identity.ts';
 import { isMaster } from '../../src/topology/selectors.ts';
-import type { Report } from '../../src/topology/sentinel-messages.ts';
-import { pollTargets } from '../../src/topology/poll-targets.ts';
+import type { Report } from '../../src/topology/replies/sentinel-messages.ts';
+import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
 import { Followers } from '../../src/resolver/followers.ts';
 import {
   emptyTopology,

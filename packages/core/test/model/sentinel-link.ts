@@ -1,6 +1,6 @@
 import { addressKey } from '../../src/address.ts';
-import { parseNotice } from '../../src/topology/notices.ts';
-import type { Report } from '../../src/topology/sentinel-messages.ts';
+import { parseNotice } from '../../src/topology/replies/notices.ts';
+import type { Report } from '../../src/topology/replies/sentinel-messages.ts';
 import type { Observation } from '../../src/topology/topology.ts';
 import { backoff } from '../../src/wire/backoff.ts';
 import type { Deployment } from './deployment.ts';

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { expect, test } from 'vitest';
 import type { Resolver } from '../../src/index.ts';
 import { factsOf } from '../../src/stream/facts.ts';
-import { toEvent } from '../../src/topology/events.ts';
+import { toEvent } from '../../src/topology/reporting/events.ts';
 import { A, B } from '../histories/history.ts';
 
 test.each([

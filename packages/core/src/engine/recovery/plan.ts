@@ -1,5 +1,5 @@
 import { isDemotion } from '../../commands/server-errors.ts';
-import type { ReplicationPosition } from '../../topology/replication.ts';
+import type { ReplicationPosition } from '../../topology/replies/replication.ts';
 import { errorOf, type Exchange } from '../exchange.ts';
 import {
   acknowledgesWrite,

@@ -1,4 +1,4 @@
-import type { ReplicationPosition } from '../../topology/replication.ts';
+import type { ReplicationPosition } from '../../topology/replies/replication.ts';
 import { isBlocked, type Connection } from '../connection.ts';
 import type { Engine } from '../state.ts';
 import { beginBatch, writeBatch, type Draft } from './batch.ts';

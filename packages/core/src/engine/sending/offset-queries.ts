@@ -1,4 +1,4 @@
-import type { ReplicationPosition } from '../../topology/replication.ts';
+import type { ReplicationPosition } from '../../topology/replies/replication.ts';
 import type { Connection } from '../connection.ts';
 import { createRequest, type Request } from '../protocol/request.ts';
 import type { Engine } from '../state.ts';

@@ -1,0 +1,49 @@
+import { addressKey } from '../../address.ts';
+import { minTickMs, minTimeToPromotionMs } from '../../sentinel-timing.ts';
+import { currentPhases, oneWayLatencyMs, promotionDueAt } from '../selectors.ts';
+import type { Failover, Topology } from '../topology.ts';
+
+/*
+ * When the hold for a planned failover begins: as late as possible, but early enough for the last write to reach the
+ * candidate before it is promoted.
+ */
+
+/**
+ * Returns when to start the hold after the leader sentinel has selected a candidate: before the expected promotion by
+ * `hold.leadMs` plus the time that the candidate took to catch up. If the candidate has not caught up yet, the hold
+ * starts halfway between the selection and the promotion.
+ */
+export function holdDueAt(topology: Topology, failover: Failover): number {
+  const { leader, since, inSyncAt } = failover;
+  if (!isMasterHealthy(topology) || topology.hold?.reason === 'failover') return since;
+  const latest = promotionDueAt(topology, failover) - topology.settings.holdLeadMs;
+  const catchUpMs = inSyncAt === undefined ? (latest - since) / 2 : inSyncAt - since;
+  return Math.max(since, latest - Math.max(catchUpMs, replicationDelayMs(topology, leader)));
+}
+
+/**
+ * Returns when to start the hold if network latency would make the leader's `+selected-slave` event arrive too late.
+ * The hold is then timed from `+try-failover`, which comes at least two sentinel ticks before the promotion. Returns
+ * `Infinity` if the latency is low enough.
+ */
+export function earlyHoldDueAt(topology: Topology): number {
+  const { failoverStart } = topology;
+  if (failoverStart === undefined || !isMasterHealthy(topology)) return Infinity;
+  const marginMs = topology.settings.holdLeadMs + replicationDelayMs(topology, failoverStart.leader);
+  const isSelectionInTime = oneWayLatencyMs(topology, failoverStart.leader) + marginMs <= minTickMs;
+  return isSelectionInTime ? Infinity : failoverStart.at + minTimeToPromotionMs - marginMs;
+}
+
+/**
+ * An upper bound for how much longer a write takes to reach the candidate (through the master) than the leader's
+ * `REPLICAOF NO ONE`. The master's round trip plus half of the leader's would suffice. The full round trip is used as a
+ * margin, because only the shortest round trips are measured.
+ */
+function replicationDelayMs(topology: Topology, leader: string): number {
+  const master = topology.master && topology.roles.get(addressKey(topology.master));
+  return (master?.roundTripMs ?? 0) + 2 * oneWayLatencyMs(topology, leader);
+}
+
+function isMasterHealthy(topology: Topology): boolean {
+  return topology.verified && currentPhases(topology).downAt === undefined;
+}

@@ -1,0 +1,20 @@
+import { activeFailover } from '../selectors.ts';
+import type { Topology } from '../topology.ts';
+
+/*
+ * In Valkey's coordinated failover, the leader disconnects all clients of the new master once it has seen the promotion,
+ * which takes about a second. Clients would lose the replies to commands that have already run. So no traffic goes to
+ * the new master before that, neither after a move nor from a resolver that has just started.
+ */
+
+/** The leader's `CLIENT KILL` follows its `+promoted-slave` event within about 25 ms. */
+const clientKillMs = 100;
+
+/** The earliest time for a move or the first discovery; `-Infinity` if there is nothing to wait for. */
+export function earliestMoveAt(topology: Topology): number {
+  const failover = activeFailover(topology);
+  const { holdTimeoutMs } = topology.settings;
+  if (failover === undefined || holdTimeoutMs === undefined) return -Infinity;
+  if (!topology.sentinels.get(failover.leader)?.report?.isCoordinated) return -Infinity;
+  return Math.min((failover.confirmedAt ?? Infinity) + clientKillMs, failover.since + holdTimeoutMs);
+}

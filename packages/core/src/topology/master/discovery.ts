@@ -1,0 +1,58 @@
+import { addressKey } from '../../address.ts';
+import { isPending, mayDecide, reportingSentinels, voters, type SentinelView } from './consensus.ts';
+import { earliestMoveAt } from './coordinated-failover.ts';
+import { isReportedDown, replicasOf } from '../replicas/replicas.ts';
+import { isReachable, lacksPubSub } from '../selectors.ts';
+import type { Replica } from '../replies/sentinel-messages.ts';
+import type { Topology } from '../topology.ts';
+
+/*
+ * Only its leader knows of a planned failover, so a majority of the sentinels cannot rule one out. A resolver needs
+ * either a report from every sentinel, or the roles of the replicas.
+ */
+
+/** Limits the connections, since sentinels can list any number of replicas. */
+export const maxPolledReplicas = 8;
+
+/** Most starts are over by then, and need no connection to a replica. */
+const pollReplicasAfterMs = 50;
+
+/** Whether enough is known to adopt the first master. */
+export function mayDiscover(topology: Topology, now: number): boolean {
+  if (now < earliestMoveAt(topology)) return false;
+  if (now >= discoveryDueAt(topology)) return true;
+  if (topology.settings.onMinority === 'hold' && !mayDecide(topology.sentinels)) return false;
+  if ([...topology.sentinels.values()].some((view) => isAwaited(topology, view))) return false;
+  return watchedReplicas(topology, now).every(
+    (replica) => topology.roles.has(addressKey(replica)) || isReportedDown(topology, replica),
+  );
+}
+
+/** When discovery stops waiting for the remaining servers. */
+export function discoveryDueAt({ firstReportAt = Infinity, settings }: Topology): number {
+  return firstReportAt + settings.discoveryTimeoutMs;
+}
+
+/**
+ * The replicas that are polled because a sentinel could promote one without this process receiving its events. A
+ * promoted replica closes its connections, so the promotion is noticed at once.
+ */
+export function watchedReplicas(topology: Topology, now: number): Replica[] {
+  const isEarly =
+    topology.master === undefined && now < (topology.firstReportAt ?? Infinity) + pollReplicasAfterMs;
+  const isMissing = (view: SentinelView): boolean =>
+    !isReachable(view) && !(isEarly && isAwaited(topology, view));
+  const missesEvents = lacksPubSub(topology) || voters(topology.sentinels).some(isMissing);
+  return missesEvents && !topology.settings.standalone
+    ? replicasOf(topology).slice(0, maxPolledReplicas)
+    : [];
+}
+
+/** Whether a sentinel's first reply is pending, and the other sentinels do not report it as unresponsive. */
+function isAwaited(topology: Topology, view: SentinelView): boolean {
+  if (!isPending(view)) return false;
+  const rows = reportingSentinels(topology.sentinels)
+    .flatMap(([, { peers }]) => peers)
+    .filter(({ id, address }) => id === view.id || addressKey(address) === addressKey(view.address));
+  return rows.length === 0 || rows.some(({ isUnresponsive }) => !isUnresponsive);
+}

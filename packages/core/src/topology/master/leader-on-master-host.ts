@@ -1,0 +1,73 @@
+import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
+import { reportedMasters, reportingSentinels, type ReportedMaster } from './consensus.ts';
+import { activeFailover, currentPhases, leaderReportsNoFailover } from '../selectors.ts';
+import type { Failover, Topology } from '../topology.ts';
+
+/*
+ * A `preStop` hook or a shutdown script usually orders the failover at the sentinel on the master's own host, and then
+ * stops both. If the other sentinels have not learned of the promotion by then, they undo it.
+ */
+
+/**
+ * Until this time, a move needs the report of another sentinel than the leader; `-Infinity` if it does not. The wait
+ * ends before the hold does, because traffic would otherwise return to the old master.
+ */
+export function needsOtherSentinelUntil(topology: Topology): number {
+  const failover = activeFailover(topology);
+  const { holdTimeoutMs } = topology.settings;
+  if (failover === undefined || holdTimeoutMs === undefined) return -Infinity;
+  if (failover.leaderLost || leaderReportsNoFailover(topology, failover)) return -Infinity;
+  return isPlanned(topology, failover) && mayStopWithMaster(topology, failover)
+    ? failover.since + holdTimeoutMs
+    : -Infinity;
+}
+
+/** Whether this is the candidate, and the leader is the only sentinel that reports it. */
+export function isKnownOnlyToLeader(
+  { failover }: Topology,
+  { address, supporters }: ReportedMaster,
+): boolean {
+  if (failover === undefined || !sameAddress(address, failover.candidate)) return false;
+  return supporters.every((key) => key === failover.leader);
+}
+
+/** A master that goes down during the failover is probably being stopped, so only an earlier outage counts. */
+function isPlanned(topology: Topology, { since }: Failover): boolean {
+  return topology.master === undefined || (currentPhases(topology).downAt ?? Infinity) > since;
+}
+
+/** Nobody stops a host after failing over to a replica on that same host. */
+function mayStopWithMaster(topology: Topology, { leader, candidate }: Failover): boolean {
+  const master =
+    topology.master ??
+    reportedMasters(topology.sentinels).find(({ address }) => !sameAddress(address, candidate))?.address;
+  if (master === undefined) return false;
+  const masterHosts = hostsOfNode(topology, master);
+  const isMasterHost = (host: string): boolean => masterHosts.includes(host) && !isLoopback(host);
+  return (
+    hostsOfSentinel(topology, leader).some(isMasterHost) &&
+    !hostsOfNode(topology, candidate).some(isMasterHost)
+  );
+}
+
+/** The announced host, and its IP address. Another port shows that `mapAddress` leads to a gateway instead. */
+function hostsOfNode(topology: Topology, address: NodeAddress): string[] {
+  const [ip, port] = topology.roles.get(addressKey(address))?.peer?.split(' ') ?? [];
+  return [address, ...(ip && Number(port) === address.port ? [{ host: ip }] : [])].map(hostKey);
+}
+
+/** The configured address may be that of a load balancer, so the addresses that its peers report count too. */
+function hostsOfSentinel(topology: Topology, key: string): string[] {
+  const view = topology.sentinels.get(key);
+  if (view === undefined) return [];
+  const peers = reportingSentinels(topology.sentinels).flatMap(([, report]) => report.peers);
+  return [view, ...peers.filter(({ id }) => id === view.id)].map(({ address }) => hostKey(address));
+}
+
+function hostKey({ host }: Pick<NodeAddress, 'host'>): string {
+  return addressKey({ host, port: 0 }).slice(0, -':0'.length);
+}
+
+function isLoopback(host: string): boolean {
+  return /^(localhost|\[::1\]|127\.\d+\.\d+\.\d+)$/.test(host);
+}

@@ -1,0 +1,83 @@
+import { sameAddress, type NodeAddress } from '../../address.ts';
+import { candidatePollDueAt } from './candidate-connections.ts';
+import { reportedMasters } from '../master/consensus.ts';
+import { maxPolledReplicas, watchedReplicas } from '../master/discovery.ts';
+import { doubtfulReplicas } from '../holds/few-replicas.ts';
+import {
+  announced,
+  unconfirmedReportedMaster,
+  activeFailover,
+  needsFastPolling,
+  isMaster,
+  isPromoted,
+  isPromotionSent,
+  lacksNodeInfo,
+  undoTarget,
+  successorOf,
+} from '../selectors.ts';
+import type { PollRate } from './poll-interval.ts';
+import type { NodeInfo } from '../replies/queries.ts';
+import { replicasOf } from '../replicas/replicas.ts';
+import { replicasToCompare } from '../loss/restart.ts';
+import type { Failover, Topology } from '../topology.ts';
+
+export interface PollTarget {
+  readonly address: NodeAddress;
+  readonly rate: PollRate;
+  readonly info: NodeInfo;
+}
+
+/** The nodes whose role has to be polled now. A node that qualifies twice gets the first rate. */
+export function pollTargets(topology: Topology, now: number): PollTarget[] {
+  const list: PollTarget[] = [];
+  const add = (address: NodeAddress | undefined, rate: PollRate, info: NodeInfo = 'offsets'): void => {
+    if (address && !list.some((one) => sameAddress(one.address, address)))
+      list.push({ address: { host: address.host, port: address.port }, rate, info });
+  };
+  const failover = activeFailover(topology);
+  if (failover && now >= candidatePollDueAt(topology, failover))
+    add(failover.candidate, needsFastPolling(topology, failover, now) ? 'fast' : 'medium');
+  add(announced(topology, now)?.address, topology.master ? 'fast' : 'medium');
+  // Poll the first reported master early, so that its role is known when the other sentinels have replied.
+  if (topology.master === undefined) add(reportedMasters(topology.sentinels)[0]?.address, 'medium');
+  add(undoTarget(topology)?.address, 'medium');
+  add(successorOf(topology), 'medium');
+  if (topology.verified && !failover && !topology.lacksReplicas && !topology.restart)
+    add(topology.master, 'idle', topology.shortage ? 'offsets' : 'none');
+  else
+    add(
+      topology.master,
+      masterRate(topology, failover, now),
+      failover && isPromotionSent(failover) ? 'writes' : 'offsets',
+    );
+  // Poll the old master soon, to find out whether it has more data than the new one.
+  if (topology.masterChange && topology.masterChange.loss === undefined)
+    add(topology.masterChange.from, 'medium', 'writes');
+  for (const { address } of topology.formerMasters) add(address, 'idle', 'writes');
+  for (const replica of replicasToCompare(topology)) add(replica, 'medium');
+  add(unconfirmedReportedMaster(topology), 'idle');
+  for (const replica of doubtfulReplicas(topology)) add(replica, 'idle');
+  for (const address of topology.readers) add(address, 'idle', 'none');
+  for (const replica of watchedReplicas(topology, now))
+    add(replica, 'idle', topology.master ? 'none' : 'offsets');
+  if (needsAllReplicas(topology)) {
+    for (const replica of replicasOf(topology).slice(0, maxPolledReplicas)) add(replica, 'idle', 'none');
+  }
+  return list;
+}
+
+function masterRate(topology: Topology, failover: Failover | undefined, now: number): PollRate {
+  if (!topology.verified || (failover && isPromoted(topology, failover))) return 'medium';
+  // The master's offset during the hold shows later whether writes were lost.
+  if (topology.hold?.reason === 'failover') return 'fast';
+  const awaitsSync =
+    failover && failover.inSyncAt === undefined && now < candidatePollDueAt(topology, failover);
+  return awaitsSync ? 'fast' : 'medium';
+}
+
+function needsAllReplicas(topology: Topology): boolean {
+  // A reader on the master moves to the first replica that is fit.
+  if (topology.readers.some((address) => isMaster(topology, address))) return true;
+  // Without `INFO`, the candidate's offset has to be read before its promotion, which leaves little time to connect.
+  return lacksNodeInfo(topology) && topology.failoverStart !== undefined;
+}

@@ -1,0 +1,133 @@
+import { addressKey, formatAddress, sameAddress, type NodeAddress } from '../../address.ts';
+import {
+  asSwitchmasterError,
+  isWrongServer,
+  SwitchmasterError,
+  toSentence,
+  type SwitchmasterErrorCode,
+} from '../../errors.ts';
+import { isPending, reportedMasters } from '../master/consensus.ts';
+import { fewReplicasMs, isReplicaOverdue } from '../holds/few-replicas.ts';
+import type { HoldReason } from './follower.ts';
+import type { Topology } from '../topology.ts';
+
+const holdExplanations: Readonly<Record<HoldReason, string>> = {
+  failover: 'a failover is in progress',
+  announced: 'the new master has not confirmed its role',
+  'leader-lost': 'the sentinel that led the failover has disconnected',
+  demoted: 'the previous master has become a replica',
+  'few-replicas': 'the master has fewer replicas than `min-replicas-to-write`',
+  minority: 'most sentinels are unreachable',
+};
+
+/** Builds the error that explains why no master is available. */
+export function diagnose(name: string, topology: Topology): SwitchmasterError {
+  const views = [...topology.sentinels.values()];
+  const rejection = diagnoseRejectedWrites(name, topology);
+  if (rejection) return rejection;
+  if (topology.settings.standalone) return diagnoseStandalone(name, topology);
+  const replying = views.filter((view) => view.state === 'connected' && view.report);
+  if (replying.length === 0) return diagnoseSentinels(name, topology);
+  const [best] = reportedMasters(topology.sentinels);
+  const reported = best?.address ?? topology.master;
+  if (reported === undefined) {
+    const addresses = list(replying.map((view) => view.address));
+    const message = `No master named '${name}' is monitored by ${addresses}. Check that \`name\` matches \`sentinel monitor\` in sentinel.conf.`;
+    return new SwitchmasterError('NAME_UNKNOWN', message);
+  }
+  return diagnoseNode(name, topology, reported);
+}
+
+/** Why writes fail although traffic is no longer held; `undefined` if they are not known to. */
+export function diagnoseRejectedWrites(name: string, topology: Topology): SwitchmasterError | undefined {
+  if (topology.master === undefined || topology.hold || !isReplicaOverdue(topology)) return undefined;
+  const message = `Master '${name}' at ${formatAddress(topology.master)} rejects writes with NOREPLICAS: after ${fewReplicasMs / 1000} s, it still has fewer replicas than \`min-replicas-to-write\`. A replica may be down, or still in a full synchronization. Check \`INFO replication\` on the replicas, or run \`switchmaster doctor\`.`;
+  return new SwitchmasterError('TIMED_OUT', message);
+}
+
+/** Whether waiting cannot help: every sentinel has replied or failed, and the result shows a configuration error. */
+export function isFatal(topology: Topology, diagnosis: SwitchmasterError): boolean {
+  const views = [...topology.sentinels.values()];
+  if (topology.master !== undefined || views.some(isPending)) return false;
+  if (diagnosis.code === 'NAME_UNKNOWN' || diagnosis.code === 'AUTH_REFUSED') return true;
+  // An unreachable sentinel may come back and report the master.
+  return isWrongServer(diagnosis) && views.every(({ error }) => isWrongServer(error));
+}
+
+function diagnoseStandalone(name: string, topology: Topology): SwitchmasterError {
+  const [reported] = reportedMasters(topology.sentinels);
+  const [error] = [...topology.sentinels.values()].flatMap((view) => view.error ?? []);
+  if (error && topology.master === undefined) return asSwitchmasterError(error, 'MASTER_UNREACHABLE');
+  const address = reported?.address ?? topology.master;
+  const role = address && topology.roles.get(addressKey(address));
+  if (role?.kind === 'unreachable') return asSwitchmasterError(role.error, 'MASTER_UNREACHABLE');
+  if (address && role?.kind === 'replica')
+    return new SwitchmasterError(
+      'ROLE_MISMATCH',
+      `Node ${formatAddress(address)} is a replica, not a master.`,
+    );
+  const state = topology.hold
+    ? `traffic is held because ${holdExplanations[topology.hold.reason]}`
+    : 'no node has reported the role master';
+  return new SwitchmasterError('TIMED_OUT', `Master '${name}' is not available yet: ${state}.`);
+}
+
+const configErrorCodes: ReadonlySet<SwitchmasterErrorCode> = new Set([
+  'INVALID_OPTION',
+  'AUTH_REFUSED',
+  'PROTOCOL_ERROR',
+  'ROLE_MISMATCH',
+]);
+
+/** Configuration errors take precedence over connection errors. */
+function diagnoseSentinels(name: string, topology: Topology): SwitchmasterError {
+  const errors = [...topology.sentinels.values()].flatMap(({ error }) =>
+    error ? [asSwitchmasterError(error, 'SENTINELS_UNREACHABLE')] : [],
+  );
+  const best = errors.find(({ code }) => configErrorCodes.has(code));
+  if (best) return best;
+  const addresses = list([...topology.sentinels.values()].map((view) => view.address));
+  const summary = `No sentinel replied for master '${name}' (tried ${addresses}).`;
+  const text = [summary, ...errors.map(({ message }) => toSentence(message))].join(' ');
+  return new SwitchmasterError('SENTINELS_UNREACHABLE', text, { cause: errors[0] });
+}
+
+/** Wraps a connection error of the reported master, and adds a hint. */
+export function explain(
+  name: string,
+  topology: Topology,
+  address: NodeAddress,
+  error: Error,
+): SwitchmasterError {
+  if (topology.settings.standalone) return asSwitchmasterError(error, 'MASTER_UNREACHABLE');
+  const cause = asSwitchmasterError(error, 'MASTER_UNREACHABLE');
+  if (configErrorCodes.has(cause.code)) return cause;
+  // If the master was reachable before, its address is not the problem.
+  const hint =
+    topology.master && sameAddress(topology.master, address)
+      ? ''
+      : ' If it has a different address from here (containers, NAT), set `mapAddress`.';
+  const message = `${describeMaster(name, address)}, but it is unavailable. ${toSentence(cause.message)}${hint}`;
+  return new SwitchmasterError('MASTER_UNREACHABLE', message, { cause });
+}
+
+function describeMaster(name: string, address: NodeAddress): string {
+  return `The sentinels report ${formatAddress(address)} as master '${name}'`;
+}
+
+function diagnoseNode(name: string, topology: Topology, address: NodeAddress): SwitchmasterError {
+  const role = topology.roles.get(addressKey(address));
+  const master = describeMaster(name, address);
+  if (role?.kind === 'unreachable') return explain(name, topology, address, role.error);
+  if (role?.kind === 'replica') {
+    return new SwitchmasterError('ROLE_MISMATCH', `${master}, but it is a replica.`);
+  }
+  const state = topology.hold
+    ? `traffic is held because ${holdExplanations[topology.hold.reason]}`
+    : 'it has not replied to ROLE yet';
+  return new SwitchmasterError('TIMED_OUT', `${master}, but ${state}.`);
+}
+
+function list(addresses: readonly NodeAddress[]): string {
+  return addresses.map(formatAddress).join(', ');
+}
