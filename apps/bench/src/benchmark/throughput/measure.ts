@@ -172,16 +172,18 @@ async function recordsOffsets({ loads, child }: Participant, servers: ServersByN
   return false;
 }
 
-/** The first participant is the plain client. The order is reversed after each round. */
+/** The first participant is the plain client. The order rotates, so that all have similar pauses between their slices. */
 async function alternate(
   participants: readonly Participant[],
   load: ThroughputLoad,
   { rounds }: Method,
 ): Promise<Comparison[]> {
   const sides = participants.map((participant) => ({ ...participant, slices: [] as Slice[] }));
-  for (let round = 0; round < rounds; round++)
-    for (const { child, slices } of round % 2 === 0 ? sides : sides.toReversed())
+  for (let round = 0; round < rounds; round++) {
+    const first = round % sides.length;
+    for (const { child, slices } of [...sides.slice(first), ...sides.slice(0, first)])
       slices.push(await child.call('run', load, sliceMsOf(load)));
+  }
   const [plain, ...others] = sides;
   return others.map(({ name, slices }) => ({
     load: load.id,
