@@ -8,6 +8,7 @@ const createClass = () =>
     parseOptions(): void {}
     setStatus(): void {}
     flushQueue(): void {}
+    _readyCheck(): void {}
   };
 
 test('warns about a patched class that is never instantiated, as in a bundle with several copies of ioredis', () => {
