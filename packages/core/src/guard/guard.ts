@@ -21,7 +21,7 @@ export class Guard {
   }
 
   /** Called after each topology update. The guard only acts on a master whose role had been verified. */
-  observe({ master }: Topology, observation: Observation): void {
+  observe({ master, masterInstance }: Topology, observation: Observation): void {
     if (observation.type === 'sentinel' && observation.view.state === 'connected') {
       this.#checkPermissions(observation.sentinel);
       if (!this.#outageMonitor) this.#restore([observation.sentinel]);
@@ -32,15 +32,18 @@ export class Guard {
       this.#end();
       this.#restore(this.#context.sentinels().keys());
     }
-    if (!master || observation.type !== 'role' || !sameAddress(observation.address, master)) return;
-    this.#checkMaster(master, observation.role);
+    if (!master) return;
+    // The master can restart before it is polled again, so the process at the discovery or the move counts.
+    if (!this.#checked || !sameAddress(this.#checked.master, master))
+      this.#checked = { master, runId: masterInstance?.runId };
+    if (observation.type === 'role' && sameAddress(observation.address, master))
+      this.#checkMaster(master, observation.role);
   }
 
   /** Starts a monitor if the master is unreachable, or has restarted without one having checked its data. */
   #checkMaster(master: NodeAddress, role: NodeRole | Unreachable): void {
     if (this.#outageMonitor) return;
-    const runId =
-      this.#checked && sameAddress(this.#checked.master, master) ? this.#checked.runId : undefined;
+    const runId = this.#checked?.runId;
     if (role.kind !== 'unreachable') {
       this.#checked = { master, runId: role.instance?.runId ?? runId };
       if (runId === undefined || runId === this.#checked.runId) return;
