@@ -2,7 +2,6 @@ import { hash } from 'node:crypto';
 import { relative } from 'node:path';
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { slowTests } from './test/slow-tests.ts';
 
 const conditions = ['@switchmaster/source', 'module', 'node', 'development|production'];
 
@@ -34,7 +33,7 @@ const types: TestProjectInlineConfiguration = {
 };
 
 function projectsOf(isShort: boolean): TestProjectInlineConfiguration[] {
-  const skipped = isShort ? slowTests : [];
+  const skipped = isShort ? ['**/*.slow.test.ts'] : [];
   return [
     project('core', core, skipped),
     project('servers', onServers, [...core, ...patching, ...skipped]),

@@ -26,10 +26,10 @@ const FAILOVER_TESTS = [
   'packages/valkey-glide/test/conformance',
   'packages/proxy/test/conformance',
   'packages/proxy/test/failover',
-  'packages/cli/test/switchover.test.ts',
+  'packages/cli/test/switchover.slow.test.ts',
   'packages/cli/test/switchover-coordinated',
 ];
-const RUNTIME_TESTS = ['apps/bench/test/runtime.test.ts'];
+const RUNTIME_TESTS = ['apps/bench/test/runtime.slow.test.ts'];
 
 const list = (text) =>
   text

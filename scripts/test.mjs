@@ -1,5 +1,5 @@
 // pnpm test [--long | --all] [--watch] [Vitest arguments]
-//   Runs the named files, or else all tests except the slow ones (test/slow-tests.ts). --long includes the slow ones.
+//   Runs the named files, or else all tests except the slow ones (*.slow.test.ts). --long includes the slow ones.
 //   --all also runs every client in every scenario.
 // pnpm test:browser [--screenshots] [Vitest arguments]
 //   Tests the example's page in Chromium. --screenshots regenerates the images of its README.

@@ -1,4 +1,4 @@
-// The application of runtime.test.ts. It writes through each client, prints its counts for every line on stdin, and
+// The application of runtime.slow.test.ts. It writes through each client, prints its counts for every line on stdin, and
 // closes the clients when stdin ends.
 
 import { createInterface } from 'node:readline';

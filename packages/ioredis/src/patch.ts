@@ -20,7 +20,7 @@ import { scheduleExpiry } from './reconnect/transactions.ts';
  *   startTimer           resends a blocking command with its whole timeout      rewrite.test.ts
  *   recordSelect         also records a database that the server has refused    reconnect.test.ts
  *   monitorAtOnce        fails on a MONITOR line in the same chunk as OK        handshake.test.ts
- *   reportReset          does not report that RESET has dropped the user        session.test.ts
+ *   reportReset          does not report that RESET has dropped the user        session.slow.test.ts
  *   selectBeforeAuth     stays in database 0 if the user may not run SELECT     reconnect.test.ts
  *   requireSelect        stays in database 0 if a busy server refuses SELECT    attempts.test.ts
  *   markPossiblyRun      reports a refused resend as if the write had not run   reconnect.test.ts

@@ -9,7 +9,7 @@ vi.setConfig({ testTimeout: 300_000 });
 
 const names = ['switchmaster-ioredis6', 'switchmaster-ioredis6-minority', 'switchmaster-ioredis6-durable'];
 
-// Not in the default run: core's tests cover partitions, and `durable.test.ts` covers replica confirmation.
+// Not in the default run: core's tests cover partitions, and `durable.slow.test.ts` covers replica confirmation.
 test.runIf(isFullRun)(
   'a client partitioned with the old master loses its writes, unless it holds them or waits for a replica',
   () =>

@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-/** `packages/ioredis/test/register.test.ts` runs this hook through failovers. */
+/** `packages/ioredis/test/register.slow.test.ts` runs this hook through failovers. */
 test.each(clientsForLevel(['redis', 'redis5']))(
   'with the preload hook, createSentinel() of %s behaves as documented',
   async (LIBRARY) => {
