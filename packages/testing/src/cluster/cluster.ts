@@ -106,7 +106,8 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Waits for a master other than `old`. If the sentinels abort a failover that `failover()` started, it is retried.
+   * Waits for a master other than `old`. If the sentinels abort a failover that `failover()` started, it is retried,
+   * unless `old` has since been killed, frozen or isolated.
    *
    * @param options The default `timeoutMs` allows for one repeated election.
    *
@@ -173,7 +174,9 @@ export class Cluster implements AsyncDisposable {
 
   /** Kills a node or a sentinel with `SIGKILL`. */
   async kill(which: MemberName): Promise<void> {
-    await this.#registry.member(which).process.kill();
+    const member = this.#registry.member(which);
+    this.#planned.forget(member);
+    await member.process.kill();
   }
 
   /**
@@ -181,7 +184,9 @@ export class Cluster implements AsyncDisposable {
    * reply.
    */
   async freeze(which: MemberName): Promise<void> {
-    await this.#registry.member(which).process.freeze();
+    const member = this.#registry.member(which);
+    this.#planned.forget(member);
+    await member.process.freeze();
   }
 
   /** Resumes a frozen member with `SIGCONT`. */
@@ -242,6 +247,7 @@ export class Cluster implements AsyncDisposable {
       throw new Error('isolate() needs a cluster that was started with `proxied: true`.');
     const members = (isList(who) ? who : [who]).map((which) => this.#registry.member(which));
     const { mode = 'blackhole', clients = 'outside' } = options;
+    for (const member of members) this.#planned.forget(member);
     for (const member of members) this.#registry.isolated.add(member);
     await this.#servers.network.isolate(new Set(members.map((member) => member.addresses)), mode, clients);
   }

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { eventually } from '../eventually.ts';
 import { toList, toText } from '../wire/resp.ts';
+import type { Cluster } from './cluster.ts';
+import type { ClusterNode } from './member.ts';
 import { startCluster } from './start-cluster.ts';
 
 test('retries a failover that the sentinels aborted', async () => {
@@ -23,6 +25,44 @@ test('retries a failover that the sentinels aborted', async () => {
   await cluster.thaw(other);
   expect(await cluster.masterAfter(old)).toBe(other);
 });
+
+async function retriesInMasterAfter(cluster: Cluster, old: ClusterNode): Promise<number> {
+  const attempts = (): number =>
+    cluster.sentinelHandles[0]?.process.logTail(Infinity).split('+try-failover').length ?? NaN;
+  const before = attempts();
+  await expect(cluster.masterAfter(old, { timeoutMs: 300 })).rejects.toThrow('other than');
+  return attempts() - before;
+}
+
+test('does not repeat a finished failover when its old master is the master again', async () => {
+  await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 60_000 });
+  const first = await cluster.master();
+  await cluster.failover();
+  const second = await cluster.masterAfter(first);
+  await cluster.settled();
+  await eventually(() => cluster.sentinelCommand(0, 'SENTINEL', 'FAILOVER', cluster.name));
+  await cluster.masterAfter(second);
+  await cluster.settled();
+  expect(await retriesInMasterAfter(cluster, first)).toBe(0);
+  await cluster.kill(first);
+  expect(await retriesInMasterAfter(cluster, first)).toBe(0);
+});
+
+test.for(['kill', 'freeze', 'isolate'] as const)(
+  'does not retry an aborted failover after %s()',
+  async (fault) => {
+    const timers = { downAfterMs: 60_000, failoverTimeoutMs: 200 };
+    await using cluster = await startCluster({ replicas: 1, sentinels: 1, proxied: true, ...timers });
+    await using observer = await cluster.observe();
+    const old = await cluster.master();
+    for (const replica of await cluster.replicas())
+      await replica.command('ACL', 'SETUSER', 'default', '-slaveof', '-replicaof');
+    await cluster.failover();
+    await observer.waitFor((seen) => seen.kind === 'event' && seen.channel.startsWith('-failover-abort'));
+    await cluster[fault](old);
+    expect(await retriesInMasterAfter(cluster, old)).toBe(0);
+  },
+);
 
 test('settled() does not abort a failover that has just begun', async () => {
   await using cluster = await startCluster({ replicas: 1, sentinels: 1 });

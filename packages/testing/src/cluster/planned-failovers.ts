@@ -1,31 +1,37 @@
-import { toList, toText } from '../wire/resp.ts';
-import type { ClusterSentinel } from './member.ts';
+import type { ClusterSentinel, Member } from './member.ts';
 import { PollingClient } from './polling-client.ts';
-import { masterAddress } from './sentinel-view.ts';
+import { masterAddress, masterRow } from './sentinel-view.ts';
+
+interface PlannedFailover {
+  readonly leader: ClusterSentinel;
+  readonly from: string | undefined;
+  /** Every promotion raises the config epoch, while a later failover may return to the same address. */
+  readonly epoch: string | undefined;
+}
 
 /** Starts planned failovers, and retries those that Sentinel aborts because a step timed out, as on a busy machine. */
 export class PlannedFailovers {
-  /** The last leader for each master name. */
-  readonly #leaders = new Map<
-    string,
-    { readonly leader: ClusterSentinel; readonly from: string | undefined }
-  >();
+  readonly #lastByName = new Map<string, PlannedFailover>();
 
   async begin(leader: ClusterSentinel, name: string): Promise<void> {
     using poller = new PollingClient();
     const from = await masterAddress(poller, leader, name);
+    const { 'config-epoch': epoch } = await masterRow(poller, leader, name);
     await poller.command(leader, 'SENTINEL', 'FAILOVER', name);
-    this.#leaders.set(name, { leader, from });
+    this.#lastByName.set(name, { leader, from, epoch });
+  }
+
+  /** Ends the retries for a master that gets a fault, because a retry would shorten its outage. */
+  forget({ address }: Member): void {
+    for (const [name, { from }] of this.#lastByName) if (from === address) this.#lastByName.delete(name);
   }
 
   /** Sends `SENTINEL FAILOVER` again if the leader has aborted its failover from this master. */
   async retryIfAborted(poller: PollingClient, name: string, from: string): Promise<void> {
-    const planned = this.#leaders.get(name);
+    const planned = this.#lastByName.get(name);
     if (planned?.from !== from || planned.leader.state !== 'running') return;
-    const { leader } = planned;
-    const row = toList(await poller.command(leader, 'SENTINEL', 'MASTER', name)).map(toText);
-    if (row[row.indexOf('flags') + 1]?.includes('failover_in_progress')) return;
-    if ((await masterAddress(poller, leader, name)) !== from) return;
-    await poller.command(leader, 'SENTINEL', 'FAILOVER', name);
+    const { flags, 'config-epoch': epoch } = await masterRow(poller, planned.leader, name);
+    if (epoch !== planned.epoch || flags?.includes('failover_in_progress')) return;
+    await poller.command(planned.leader, 'SENTINEL', 'FAILOVER', name);
   }
 }

@@ -26,6 +26,14 @@ export async function masterAddress(
   return host === undefined ? undefined : formatAddress({ host: toText(host), port: Number(port) });
 }
 
+export async function masterRow(
+  poller: PollingClient,
+  sentinel: ClusterSentinel,
+  name: string,
+): Promise<InstanceRow> {
+  return toRow(await poller.command(sentinel, 'SENTINEL', 'MASTER', name));
+}
+
 /** One sentinel's current view of a master, from which to configure a new sentinel. */
 export async function currentGroup(
   sentinel: ClusterSentinel,
@@ -79,7 +87,7 @@ export async function checkNotSelecting(
   sentinel: ClusterSentinel,
   name: string,
 ): Promise<void> {
-  const state = toRow(await poller.command(sentinel, 'SENTINEL', 'MASTER', name))['failover-state'];
+  const state = (await masterRow(poller, sentinel, name))['failover-state'];
   if (state === 'wait_start' || state === 'select_slave')
     throw new Error(`sentinel ${sentinel.address} has a failover in the state ${state}`);
 }
@@ -91,7 +99,7 @@ export async function checkStable(
   name: string,
   master: string,
 ): Promise<void> {
-  const row = toRow(await poller.command(sentinel, 'SENTINEL', 'MASTER', name));
+  const row = await masterRow(poller, sentinel, name);
   const address = formatAddress(addressOf(row));
   const busy = (row['flags'] ?? '')
     .split(',')
