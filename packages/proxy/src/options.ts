@@ -50,8 +50,8 @@ export interface ProxyOptions {
    */
   readonly maxHeldBytes?: number | undefined;
   /**
-   * How long a command waits for a server, in milliseconds. Then its client gets an error with the reason and is closed.
-   * Default: 60000.
+   * How long a command waits for a server, in milliseconds. Then its client is closed. It first gets an error with the
+   * reason, unless one of its pending commands may have run. Default: 60000.
    */
   readonly waitMs?: number | undefined;
 }

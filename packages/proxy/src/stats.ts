@@ -4,7 +4,7 @@ export interface ProxyStats {
   clients: number;
   /** Clients that were accepted since the start. */
   accepted: number;
-  /** Clients that got an error and were closed, for example because of a limit. */
+  /** Clients that were closed with an error, or because of a limit. */
   refused: number;
   /** Commands that were sent to a server. */
   commands: number;

@@ -62,7 +62,11 @@ export class ClientConnection {
     stream.on('drain', () => this.#isShuttingDown || socket.resume());
     stream.on('connect', () => (this.#hasConnected = true));
     stream.on('move', () => stats.resumed++);
-    stream.on('error', (error) => isSwitchmasterError(error) && this.#refuse(error.message));
+    stream.on('error', (error) => {
+      // A lost connection only closes, so that the client applies its own retry policy.
+      if (isSwitchmasterError(error) && !stream.lostBy && this.#mayReplyWithError)
+        this.#refuse(error.message);
+    });
     stream.on('close', () => {
       dialQueue.remove(this);
       this.#countHeldBytes();
@@ -130,7 +134,7 @@ export class ClientConnection {
       this.#disconnect();
   }
 
-  /** Like Redis at its output buffer limit, this sends no error, which could end up inside an incomplete reply. */
+  /** Like Redis at its buffer limits, this sends no error, which the client could take for a reply or a part of one. */
   #disconnect(): void {
     if (this.#socket.destroyed) return;
     this.#context.stats.refused++;
@@ -151,8 +155,18 @@ export class ClientConnection {
     this.#heldBytes = bytes;
   }
 
+  /**
+   * A client takes an error as the reply to its oldest pending command, so that command must exist and must not have run.
+   * A new connection may be refused without one, as Redis does.
+   */
+  get #mayReplyWithError(): boolean {
+    const { queuedBytes, pending, unsent, unreadBytes } = this.#stream;
+    return !this.#hasConnected || (queuedBytes > 0 && pending === unsent && unreadBytes === 0);
+  }
+
   #refuse(reason: string): void {
     if (!this.#socket.writable) return;
+    if (!this.#mayReplyWithError) return this.#disconnect();
     this.#context.stats.refused++;
     closeClient(this.#socket, `switchmaster: ${reason}`);
     this.#stream.destroy();

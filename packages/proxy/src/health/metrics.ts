@@ -13,7 +13,7 @@ export function renderMetrics(stats: Readonly<ProxyStats>, topology: TopologySna
   const metrics: readonly Metric[] = [
     gauge('clients', 'Connected clients', stats.clients),
     counter('clients_total', 'Accepted clients', stats.accepted),
-    counter('refused_total', 'Clients that got an error and were closed', stats.refused),
+    counter('refused_total', 'Clients that were closed for a limit or an error', stats.refused),
     counter('cut_total', 'Clients that were closed with a command in flight', stats.cut),
     counter('resumed_total', 'Sessions that continued on another server', stats.resumed),
     counter('commands_total', 'Commands sent to a server', stats.commands),
