@@ -6,7 +6,7 @@ export { minDownAfterMs } from './guard/blockers.ts';
 export { decodeRaisedDownAfter } from './guard/down-after-override.ts';
 export { decodePause, encodePause, type SentinelPause } from './guard/pause.ts';
 export { parseMonitoredMaster, type MonitoredMaster } from './guard/queries.ts';
-export { lossOnResync } from './guard/restarted-master.ts';
+export { countKeys, lossOnResync, mayReplaceMaster } from './guard/restarted-master.ts';
 export { settingsFromEnv } from './options/environment.ts';
 export { clientOptionNames, replacementFor } from './options/hints.ts';
 export { ignoredUrls } from './options/ignored-variables.ts';

@@ -33,6 +33,16 @@ async function writeDurably(master: ClusterNode, key: string, replicas: number):
   expect(await client.command('WAIT', replicas, 5000)).toBe(replicas);
 }
 
+/** Overwrites a key until the guard has read the change counter twice. */
+async function writeUntilPolled(master: ClusterNode): Promise<void> {
+  await master.command('CONFIG', 'SET', 'slowlog-log-slower-than', 0, 'slowlog-max-len', 10_000);
+  await eventually(async () => {
+    await writeDurably(master, 'key', 2);
+    const log = JSON.stringify(await master.command('SLOWLOG', 'GET', -1));
+    expect(log.match(/"persistence"/g)?.length).toBeGreaterThanOrEqual(2);
+  });
+}
+
 describe.runIf(isRedis7OrLater)('a master that restarts from an old snapshot', () => {
   async function crashAfterSnapshot(cluster: Cluster): Promise<ClusterNode> {
     const master = await cluster.master();
@@ -55,6 +65,28 @@ describe.runIf(isRedis7OrLater)('a master that restarts from an old snapshot', (
     const master = await cluster.masterAfter(old);
     expect(await master.command('GET', 'new')).toBe('value');
     expect(events.error.map(({ message }) => message).join()).toContain('restarted with older data');
+  });
+
+  it.each([
+    ['is replaced if it lacks an observed write', false],
+    ['stays if it lacks only messages', true],
+  ])('and accepts writes %s', async (_, isSaved) => {
+    await using cluster = await startServers({ 'min-replicas-to-write': '0' });
+    await using resolver = await startGuard(cluster, { graceMs: 60_000 });
+    const { events } = new Recorder(resolver);
+    const old = await cluster.master();
+    await old.command('SET', 'key', 'old');
+    await old.command('SAVE');
+    await writeUntilPolled(old);
+    if (isSaved) await old.command('SAVE');
+    await old.command('PUBLISH', 'channel', 'message');
+    await cluster.kill(old);
+    await eventually(() => expect(events.guard.map(({ reason }) => reason)).toContain('grace'));
+    await cluster.restart(old);
+    await eventually(() => expect(events.guard.at(-1)?.action).toBe('end'));
+    expect(events.guard.some(({ action }) => action === 'order')).toBe(!isSaved);
+    const master = isSaved ? old : await cluster.masterAfter(old);
+    expect(await master.command('GET', 'key')).toBe('value');
   });
 
   it('stays the master during a pause', async () => {

@@ -1,5 +1,5 @@
 import { addressKey, sameAddress } from '@switchmaster/core';
-import { lossOnResync } from '@switchmaster/core/internal';
+import { countKeys, lossOnResync } from '@switchmaster/core/internal';
 import { type Row, toNumber } from '../replies.ts';
 import type { Precondition } from './advice.ts';
 import {
@@ -83,7 +83,7 @@ export function replicasAheadOfMaster(snapshot: Snapshot): NodeSnapshot[] {
   );
 }
 
-/** Whether the master has restarted with old data, and no replica has copied that data yet. */
+/** Whether the master may have restarted with old data, and no replica has copied that data yet. */
 export function isMasterOutdated(snapshot: Snapshot): boolean {
   const hasReplica = masterOf(snapshot)?.replicas.some((row) => row.get('state') === 'online');
   return !hasReplica && replicasAheadOfMaster(snapshot).length > 0;
@@ -128,9 +128,7 @@ export function offsetOf({ info, role }: NodeSnapshot): number {
 
 /** The number of keys in all databases, or `undefined` if `INFO` is unavailable. */
 export function keyCount({ info }: NodeSnapshot): number | undefined {
-  if (info.size === 0) return undefined;
-  const databases = [...info].filter(([field]) => /^db\d+$/.test(field));
-  return databases.reduce((sum, [, text]) => sum + (toNumber(/keys=(\d+)/.exec(text)?.[1]) ?? 0), 0);
+  return info.size === 0 ? undefined : countKeys(info);
 }
 
 /** Whether a master was promoted from a replica. False for a replica that restarted without its config. */

@@ -8,20 +8,12 @@ import { failoverInProgress } from './next-action.ts';
 import type { Outage, Restart } from './outage.ts';
 import { freshReports, isFresh, votesNeeded } from './preconditions.ts';
 import type { SentinelState } from './queries.ts';
-import { lossOnResync } from './restarted-master.ts';
+import { isTooLateToReplace, mayReplaceMaster } from './restarted-master.ts';
 import { deferToSentinels, type Decision, type GuardSettings } from './types.ts';
-
-/*
- * Replacing a master that restarted with old data saves the replicas' data, but discards what the master has accepted
- * since. So the guard does it only with proof, only right after the restart, and only while no replica has synchronized:
- * until then, no replica can have confirmed a new write.
- */
 
 /** How long to wait for replies that prove a loss. */
 const proofTimeoutMs = 2000;
 const failoverTimeoutMs = 10_000;
-/** Stops a guard that learns of the restart late. It includes the time for loading the snapshot. */
-const maxUptimeSeconds = 60;
 
 /** Decides about a master that responds again. `accept` ends the outage, and `poll` waits for more replies. */
 export function nextActionAfterRestart(
@@ -49,14 +41,10 @@ export function nextActionAfterRestart(
 }
 
 function isTooLate({ replicas }: Outage, { since, info }: Restart, now: number): boolean {
-  const hasSynchronized =
-    [...replicas.values()].some(({ hasLink, queriedAt }) => hasLink && queriedAt >= since) ||
-    [...info].some(([field, value]) => /^slave\d+$/.test(field) && value.includes('state=online'));
-  return (
-    hasSynchronized ||
-    now > since + failoverTimeoutMs ||
-    Number(info.get('uptime_in_seconds')) > maxUptimeSeconds
+  const hasSynchronized = [...replicas.values()].some(
+    ({ hasLink, queriedAt }) => hasLink && queriedAt >= since,
   );
+  return hasSynchronized || now > since + failoverTimeoutMs || isTooLateToReplace(info);
 }
 
 function awaitsReplies({ sentinels, replicas }: Outage, { since }: Restart, now: number): boolean {
@@ -68,11 +56,11 @@ function awaitsReplies({ sentinels, replicas }: Outage, { since }: Restart, now:
   return (sentinels.size === 0 || !haveReplied) && now < since + proofTimeoutMs;
 }
 
-/** The keys of the replicas that provably have newer data than the master. */
-function replicasAhead({ replicas }: Outage, restart: Restart, now: number): string[] {
+/** The keys of the replicas that may replace the master. */
+function replicasAhead({ replicas, unsavedAt }: Outage, restart: Restart, now: number): string[] {
   return [...replicas]
     .filter(([, reply]) => reply.queriedAt >= restart.since && isFresh(reply, now))
-    .filter(([, { info }]) => info && lossOnResync(restart.info, info) === 'proven')
+    .filter(([, { info }]) => info && mayReplaceMaster(restart.info, info, unsavedAt))
     .map(([key]) => key);
 }
 

@@ -14,18 +14,29 @@ const poll = (runId: string): Observation => ({
 });
 
 test.each([
-  ['first', 0],
-  ['restarted', 1],
-])('the first poll after discovery shows the %s process, and starts %i checks', (runId, checks) => {
-  const endpoint = vi.fn<GuardContext['endpoint']>(() => {
-    throw new Error('This test opens no connection.');
-  });
-  const context = { settings: { dryRun: true }, sentinels: () => new Map(), endpoint, emit() {}, fail() {} };
-  const guard = new Guard(context as unknown as GuardContext);
-  onTestFinished(() => guard.close());
+  ['first', 0, false],
+  ['restarted', 1, false],
+  ['restarted', 0, true],
+])(
+  'the first poll after discovery shows the %s process, and starts %i checks (closed: %s)',
+  (runId, checks, isClosed) => {
+    const endpoint = vi.fn<GuardContext['endpoint']>(() => {
+      throw new Error('This test opens no connection.');
+    });
+    const context = {
+      settings: { dryRun: true },
+      sentinels: () => new Map(),
+      endpoint,
+      emit() {},
+      fail() {},
+    };
+    const guard = new Guard(context as unknown as GuardContext);
+    onTestFinished(() => guard.close());
 
-  guard.observe(topologyWith('first'), { type: 'tick' });
-  guard.observe(topologyWith(runId), poll(runId));
+    guard.observe(topologyWith('first'), { type: 'tick' });
+    if (isClosed) guard.close();
+    guard.observe(topologyWith(runId), poll(runId));
 
-  expect(endpoint).toHaveBeenCalledTimes(checks);
-});
+    expect(endpoint).toHaveBeenCalledTimes(checks);
+  },
+);

@@ -6,12 +6,15 @@ import type { GuardContext } from './types.ts';
 import { permissionProbes } from './queries.ts';
 import { DownAfterOverride } from './down-after-override.ts';
 import { OutageMonitor } from './outage-monitor.ts';
+import { WriteMonitor } from './write-monitor.ts';
 
-/** Starts a failover of a dead master sooner than Sentinel would. Idle until the resolver loses the master. */
+/** Starts a failover of a dead master sooner than Sentinel would. */
 export class Guard {
   readonly #context: GuardContext;
   readonly #downAfterOverride: DownAfterOverride;
   #outageMonitor: OutageMonitor | undefined;
+  #writeMonitor: WriteMonitor | undefined;
+  #isClosed = false;
   /** The last process at the master's address that the guard has accepted. */
   #checked: { readonly master: NodeAddress; readonly runId: string | undefined } | undefined;
 
@@ -22,6 +25,8 @@ export class Guard {
 
   /** Called after each topology update. The guard only acts on a master whose role had been verified. */
   observe({ master, masterInstance }: Topology, observation: Observation): void {
+    // A listener may have closed the resolver during this update.
+    if (this.#isClosed) return;
     if (observation.type === 'sentinel' && observation.view.state === 'connected') {
       this.#checkPermissions(observation.sentinel);
       if (!this.#outageMonitor) this.#restore([observation.sentinel]);
@@ -34,8 +39,11 @@ export class Guard {
     }
     if (!master) return;
     // The master can restart before it is polled again, so the process at the discovery or the move counts.
-    if (!this.#checked || !sameAddress(this.#checked.master, master))
+    if (!this.#checked || !sameAddress(this.#checked.master, master)) {
       this.#checked = { master, runId: masterInstance?.runId };
+      this.#writeMonitor?.close();
+      this.#writeMonitor = undefined;
+    }
     if (observation.type === 'role' && sameAddress(observation.address, master))
       this.#checkMaster(master, observation.role);
   }
@@ -43,13 +51,16 @@ export class Guard {
   /** Starts a monitor if the master is unreachable, or has restarted without one having checked its data. */
   #checkMaster(master: NodeAddress, role: NodeRole | Unreachable): void {
     if (this.#outageMonitor) return;
+    if (role.kind === 'master' && role.replicas)
+      this.#writeMonitor ??= new WriteMonitor(this.#context.endpoint(master));
     const runId = this.#checked?.runId;
     if (role.kind !== 'unreachable') {
       this.#checked = { master, runId: role.instance?.runId ?? runId };
       if (runId === undefined || runId === this.#checked.runId) return;
     }
     const cause = role.kind === 'unreachable' ? role.error : undefined;
-    this.#outageMonitor = new OutageMonitor(master, this.#context, this.#downAfterOverride, { cause, runId });
+    const before = { cause, runId, unsavedAt: this.#writeMonitor?.unsavedAt };
+    this.#outageMonitor = new OutageMonitor(master, this.#context, this.#downAfterOverride, before);
   }
 
   /** Reports a missing ACL permission now, instead of during an outage. */
@@ -65,7 +76,9 @@ export class Guard {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#end();
+    this.#writeMonitor?.close();
     this.#downAfterOverride.close();
   }
 

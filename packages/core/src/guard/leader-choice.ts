@@ -33,13 +33,16 @@ export function chooseLeader(
   let leaderDeadline = outage.since + leaderTimeoutMs;
   for (const [key, view] of inLeaderOrder(outage, sentinels)) {
     const reply = outage.sentinels.get(key)?.reply;
-    if (outage.failoverRequests.has(key)) {
+    const wasRequested = outage.failoverRequests.has(key);
+    const isReachable = reply !== undefined && isFresh(reply, now);
+    if (wasRequested) {
       // Only a reply to a later query proves that the sentinel is not running the failover.
       const acceptedAt = outage.failoverRequests.get(key) ?? Infinity;
+      const hasRepliedSince = reply !== undefined && reply.queriedAt > acceptedAt;
+      const mayBeFailingOver = !isDead(view) && !hasRepliedSince;
       const until = outage.since + 2 * (reply?.failoverTimeoutMs ?? maxTimeoutMs);
-      if (!isDead(view) && !(reply && reply.queriedAt > acceptedAt) && now < until)
-        return wait('turn', until);
-    } else if (reply && isFresh(reply, now)) {
+      if (mayBeFailingOver && now < until) return wait('turn', until);
+    } else if (isReachable) {
       if (!reply.isTilted && view.id !== undefined) return { key, id: view.id };
     } else if (!isDead(view)) {
       if (now < leaderDeadline) return wait('turn', leaderDeadline);
@@ -69,9 +72,10 @@ function unfinishedFailover(outage: Outage, sentinels: SentinelViews, now: numbe
     const isReachable = leaderState !== undefined && isFresh(leaderState, now);
     // Ignore votes from this guard's own election, unless the winner is unreachable: another guard may then have sent
     // SENTINEL FAILOVER to the winner.
-    if (isReachable && vote.id === ballot?.id && failoverRequests.size === 0) continue;
-    const isKnown = isReachable || (view && isDead(view));
-    if (isKnown && allReplicasReplied(outage, now)) continue;
+    const isOwnElection = vote.id === ballot?.id && failoverRequests.size === 0;
+    if (isReachable && isOwnElection) continue;
+    const isLeaderStateKnown = isReachable || (view && isDead(view));
+    if (isLeaderStateKnown && allReplicasReplied(outage, now)) continue;
     const until = outage.since + 2 * failoverTimeoutMs;
     if (now < until) return wait('turn', until);
   }

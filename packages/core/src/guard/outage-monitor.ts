@@ -23,6 +23,13 @@ import {
   sentinelQueries,
 } from './queries.ts';
 
+interface BeforeOutage extends Pick<Outage, 'unsavedAt'> {
+  /** The error of the resolver's last role check. */
+  readonly cause: Error | undefined;
+  /** Identifies the master's last known process. */
+  readonly runId: string | undefined;
+}
+
 /** Polls all servers during one outage of a master, and carries out the decisions of `nextAction`. */
 export class OutageMonitor {
   readonly master: NodeAddress;
@@ -38,19 +45,18 @@ export class OutageMonitor {
   readonly #closing = createCloseController();
   #cancel: () => void = () => {};
 
-  /** `cause` is the error of the resolver's last role check, and `runId` identifies the master's last known process. */
   constructor(
     master: NodeAddress,
     context: GuardContext,
     downAfterOverride: DownAfterOverride,
-    { cause, runId }: { readonly cause: Error | undefined; readonly runId: string | undefined },
+    { cause, runId, unsavedAt }: BeforeOutage,
   ) {
     this.#runIdBefore = runId;
     this.master = master;
     this.#context = context;
     this.#downAfterOverride = downAfterOverride;
     const at = now();
-    const initial = startOutage(master, at);
+    const initial = { ...startOutage(master, at), unsavedAt };
     // After any other error the master may be alive, for example loading its data.
     this.#outage = isConnectionRefused(cause)
       ? applyObservation(initial, { type: 'master', reply: 'refused', queriedAt: at }, at)

@@ -1,4 +1,5 @@
 import { addressKey, type NodeAddress } from '../address.ts';
+import type { ReplicationPosition } from '../topology/replies/replication.ts';
 import type { ReplicaState, SentinelState, Liveness, Vote } from './queries.ts';
 import type { InfoFields } from './restarted-master.ts';
 
@@ -45,6 +46,8 @@ export interface Outage {
   /** Whether the master is responding again. */
   readonly isOver: boolean;
   readonly restart: Restart | undefined;
+  /** See `WriteMonitor`. */
+  readonly unsavedAt?: ReplicationPosition | undefined;
   /**
    * The period for which the master has refused connections, which means that its host is up and its process is
    * not.

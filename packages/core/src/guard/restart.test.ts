@@ -3,7 +3,7 @@ import type { SentinelViews } from '../topology/master/consensus.ts';
 import { nextActionAfterRestart } from './after-restart.ts';
 import { applyObservation, startOutage, type OutageObservation } from './outage.ts';
 import { parseReplicaState, type SentinelState } from './queries.ts';
-import { lossOnResync, type InfoFields, type ResyncLoss } from './restarted-master.ts';
+import { lossOnResync, mayReplaceMaster, type InfoFields, type ResyncLoss } from './restarted-master.ts';
 
 type Fields = Record<string, string | number | undefined>;
 
@@ -84,6 +84,42 @@ it.each<[string, ResyncLoss, Fields, Fields]>([
   expect(lossOnResync(master(atMaster), replica(atReplica))).toBe(expected);
 });
 
+const writable = { min_slaves_good_slaves: undefined, rdb_last_load_keys_loaded: 1 };
+const empty = { ...writable, ...noPosition, db0: undefined, rdb_last_load_keys_loaded: 0 };
+const longAgo = { master_link_down_since_seconds: 61 };
+
+it.each<[string, boolean, Fields, Fields]>([
+  ['is behind and refuses writes', true, {}, {}],
+  ['refuses writes, but has accepted some', false, { rdb_changes_since_last_save: 1 }, {}],
+  ['refuses writes, but is not behind', false, {}, { slave_repl_offset: 100 }],
+  ['refuses writes, and has no position', false, noPosition, {}],
+  ['may lack only hello messages', false, writable, {}],
+  ['has new keys of its own', false, { ...writable, db0: 'keys=9' }, {}],
+  ['lacks a key', true, writable, { db3: 'keys=1' }],
+  ['lacks a deletion', true, { ...writable, rdb_last_load_keys_loaded: 2 }, {}],
+  ['lacks an expired key', false, { ...writable, rdb_last_load_keys_expired: 1 }, { db0: 'keys=2' }],
+  ['has fewer keys, but no position', false, { ...writable, ...noPosition }, { db0: 'keys=2' }],
+  ['started empty', true, empty, {}],
+  ['started empty, before Redis 7', true, { ...empty, rdb_last_load_keys_loaded: undefined }, {}],
+  ['started empty a minute ago', true, { ...empty, uptime_in_seconds: 60 }, longAgo],
+  ['started empty over a minute ago', false, { ...empty, uptime_in_seconds: 61 }, longAgo],
+  ['started empty, and has a replica', false, { ...empty, slave0: 'state=online' }, {}],
+  ['was emptied by a client', false, { ...writable, db0: undefined }, {}],
+  ['was emptied, with appendonly', false, { ...empty, aof_enabled: 1, rdb_changes_since_last_save: 1 }, {}],
+  ['has a snapshot of expired keys', false, { ...empty, rdb_last_load_keys_expired: 1 }, {}],
+  ['has an append-only file of expired keys', false, { ...empty, aof_enabled: 1, expired_keys: 1 }, {}],
+])('a restarted master that %s may be replaced: %s', (_, expected, atMaster, atReplica) => {
+  expect(mayReplaceMaster(master(atMaster), replica(atReplica))).toBe(expected);
+});
+
+it.each([
+  ['after the snapshot', true, { id: 'old', offset: 101 }],
+  ['before the snapshot', false, { id: 'old', offset: 100 }],
+  ['in another history', false, { id: 'new', offset: 150 }],
+])('a write that was observed %s justifies a failover: %s', (_, expected, unsavedAt) => {
+  expect(mayReplaceMaster(master(writable), replica(), unsavedAt)).toBe(expected);
+});
+
 interface Situation {
   readonly a?: Fields;
   readonly c?: Fields;
@@ -100,6 +136,7 @@ it.each<[string, string, Situation]>([
   ['one has synchronized', 'accept', { c: { master_link_status: 'up' } }],
   ['an unlisted one has synchronized', 'accept', { a: { slave0: 'ip=d,state=online' } }],
   ['one is hidden', 'replica-unseen', { sentinel: { hidden: 1 } }],
+  ['no write is known to be missing', 'accept', { a: writable }],
   ['there is no proof', 'accept', { a: noPosition }],
   ['it was long ago', 'accept', { a: { uptime_in_seconds: 61 }, c: { master_link_down_since_seconds: 61 } }],
   ['no failover has succeeded in time', 'accept', { since: -10_001 }],

@@ -1,3 +1,5 @@
+import type { ReplicationPosition } from '../topology/replies/replication.ts';
+
 /*
  * A master that restarts before the failover has only what was on its disk. Its replicas keep the newer data until
  * their full synchronization. The guard and the doctor both recognize that state here, from the nodes' `INFO`.
@@ -6,24 +8,79 @@
 /** The fields of a node's `INFO`. */
 export type InfoFields = ReadonlyMap<string, string>;
 
+/** Includes the time for loading the snapshot. */
+const maxUptimeSeconds = 60;
+
 /**
- * What a replica would lose by synchronizing with its master.
+ * Whether `replica` may replace a master that responds. That discards the master's writes since its restart, and those
+ * of clients that stay connected until its demotion. Being behind is not enough, because Sentinel's hello messages raise
+ * the offset too. So the master must also lack data, or have no writes to lose.
  *
- * - `proven`: the master restarted empty, or from a snapshot that precedes the replica's data.
- * - `possible`: the master restarted from a snapshot whose position is unknown, as always before Redis 7.
+ * @param unsavedAt A position at which the master, before its restart, had a write that was in no snapshot.
+ */
+export function mayReplaceMaster(
+  master: InfoFields,
+  replica: InfoFields,
+  unsavedAt?: ReplicationPosition,
+): boolean {
+  if (isTooLateToReplace(master) || lossOnResync(master, replica) !== 'proven') return false;
+  return (
+    startedEmpty(master) ||
+    refusesWrites(master) ||
+    hasOtherKeys(master, replica) ||
+    lacksWrite(master, replica, unsavedAt)
+  );
+}
+
+/** Once a replica has synchronized, it may have confirmed new writes. */
+export function isTooLateToReplace(master: InfoFields): boolean {
+  const hasReplica = [...master].some(
+    ([field, value]) => /^slave\d+$/.test(field) && value.includes('state=online'),
+  );
+  return hasReplica || Number(master.get('uptime_in_seconds')) > maxUptimeSeconds;
+}
+
+/** Expired and deleted keys were not lost. The number of loaded keys is known only for a snapshot, since Redis 7. */
+function startedEmpty(master: InfoFields): boolean {
+  if (master.get('aof_enabled') === '1' || !master.has('rdb_last_load_keys_loaded'))
+    return !hasKeys(master) && countOf(master, 'expired_keys') === 0 && !hasChanges(master);
+  return countOf(master, 'rdb_last_load_keys_loaded') + countOf(master, 'rdb_last_load_keys_expired') === 0;
+}
+
+/** `INFO` has the first field only with `min-replicas-to-write`. */
+function refusesWrites(master: InfoFields): boolean {
+  return master.get('min_slaves_good_slaves') === '0' && !hasChanges(master);
+}
+
+/** Whether keys were added or deleted after the snapshot. A replica may still count those that have expired. */
+function hasOtherKeys(master: InfoFields, replica: InfoFields): boolean {
+  const added = countKeys(replica) - Number(master.get('rdb_last_load_keys_loaded'));
+  return added < 0 || added > countOf(master, 'rdb_last_load_keys_expired');
+}
+
+function lacksWrite(master: InfoFields, replica: InfoFields, unsavedAt?: ReplicationPosition): boolean {
+  if (!unsavedAt || unsavedAt.id !== replica.get('master_replid')) return false;
+  return Number(master.get('second_repl_offset')) <= unsavedAt.offset;
+}
+
+/**
+ * Whether a replica would lose a part of its replication stream by synchronizing. That part may contain no write.
+ *
+ * - `proven`: the master restarted empty, or from a snapshot that precedes the replica's offset.
+ * - `possible`: the position of the master's snapshot is unknown, as before Redis 7 or after `repl-backlog-ttl`.
  * - `none`: there is no sign of a loss.
  */
 export type ResyncLoss = 'proven' | 'possible' | 'none';
 
 export function lossOnResync(master: InfoFields, replica: InfoFields): ResyncLoss {
   if (!hasRestartedSinceLinkLoss(master, replica)) return 'none';
-  if (!hasKeys(master) && !hasKeys(replica)) return 'none';
+  if (startedEmpty(master) && !hasKeys(replica)) return 'none';
   // An append-only file has no replication offset, and normally has every write.
-  if (master.get('aof_enabled') === '1') return hasKeys(master) ? 'none' : 'proven';
+  if (master.get('aof_enabled') === '1') return startedEmpty(master) ? 'proven' : 'none';
   const aheadBy = bytesAhead(master, replica);
   if (aheadBy !== undefined) return aheadBy > 0 ? 'proven' : 'none';
   if (!hasKeys(replica)) return 'none';
-  return !hasKeys(master) || master.get('rdb_last_load_keys_loaded') === '0' ? 'proven' : 'possible';
+  return startedEmpty(master) ? 'proven' : 'possible';
 }
 
 /** A promoted master can be behind a replica too, but its process is older than the loss of the link. */
@@ -52,5 +109,14 @@ function bytesAhead(master: InfoFields, replica: InfoFields): number | undefined
 }
 
 export function hasKeys(node: InfoFields): boolean {
-  return [...node.keys()].some((field) => /^db\d+$/.test(field));
+  return countKeys(node) > 0;
 }
+
+/** The number of keys in all databases. */
+export function countKeys(node: InfoFields): number {
+  const databases = [...node].filter(([field]) => /^db\d+$/.test(field));
+  return databases.reduce((sum, [, value]) => sum + Number(/keys=(\d+)/.exec(value)?.[1] ?? 0), 0);
+}
+
+const countOf = (node: InfoFields, field: string): number => Number(node.get(field) ?? 0);
+const hasChanges = (node: InfoFields): boolean => countOf(node, 'rdb_changes_since_last_save') > 0;
