@@ -44,10 +44,7 @@ const nest = ['@nestjs/common', '@nestjs/core', 'reflect-metadata', 'rxjs'];
 const nestMain = `
   import { NestFactory } from '@nestjs/core';
 
-  @Module({ imports: [AppModule], providers: [Visits] })
-  class MainModule {}
-
-  NestFactory.createApplicationContext(MainModule, { logger: false }).then(async (app) => {
+  NestFactory.createApplicationContext(AppModule, { logger: false }).then(async (app) => {
     console.log('visits:', await app.get(Visits).count());
     await app.close();
   });
@@ -69,6 +66,6 @@ function examplesOf(page: string): Example[] {
   if (!page.includes('nestjs'))
     return all.filter(({ heading }, index) => index === 0 || heading === 'CommonJS');
   // The quick start has a module and a service, but no `main.ts`.
-  const code = `${all[0]?.code}${all[1]?.code}${nestMain}`;
+  const code = `${all[0]?.code}${nestMain}`;
   return [{ heading: 'Quick start', code, expectedOutput: ['visits: 1'] }];
 }

@@ -63,10 +63,10 @@ function exampleOf(snippet: string): Example {
   return example;
 }
 
-/** Runs the example that contains `snippet`, followed by the code in `append`. */
-async function run(snippet: string, append: string, before = ''): Promise<ExampleResult> {
+/** Runs the example that contains `snippet`, changed by `edit` and followed by the code in `append`. */
+async function run(snippet: string, append: string, edit = (code: string) => code): Promise<ExampleResult> {
   const example = exampleOf(snippet);
-  const code = `${before}${example.code}`.replaceAll(/^export /gm, '');
+  const code = edit(example.code).replaceAll(/^export /gm, '');
   return await runExample(
     { ...example, code },
     {
@@ -86,18 +86,18 @@ async function moduleOf(snippet: string, name = 'AppModule'): Promise<Type> {
 }
 
 test('the service counts visits', async () => {
-  const Visits = await moduleOf('class Visits', 'Visits');
-  await using running = await start([await moduleOf(rootModule)], { providers: [Visits] });
+  const { exports } = await run(rootModule, 'export { AppModule, Visits };');
+  const { AppModule, Visits } = exports as { AppModule: Type; Visits: Type };
+  await using running = await start([AppModule]);
   expect(await running.app.get<{ count(): Promise<number> }>(Visits).count()).toBe(1);
 });
 
 test('the cache stores a value', async () => {
-  await using running = await start([
-    await moduleOf(rootModule),
-    await moduleOf('createStore', 'CachingModule'),
-  ]);
+  const { exports } = await run('createStore', 'export { CachingModule, Users };');
+  const { CachingModule, Users } = exports as { CachingModule: Type; Users: Type };
+  await using running = await start([await moduleOf(rootModule), CachingModule]);
   const cache = running.app.get<Cache>('CACHE_MANAGER', inAnyModule);
-  await cache.set('user:1', 'Ada');
+  await running.app.get<{ name(id: number): Promise<string> }>(Users).name(1);
   expect(await cache.get('user:1')).toBe('Ada');
 });
 
@@ -209,12 +209,16 @@ test('the microservice adds', async () => {
 
 test('a service is tested with a mock', async () => {
   const append = 'console.log(await testing.get(Visits).count());';
-  const { output } = await run('provide: getRedisToken()', append, exampleOf('class Visits').code);
+  const { output } = await run(
+    'provide: getRedisToken()',
+    append,
+    (code) => exampleOf('class Visits').code + code,
+  );
   expect(output).toEqual(['42']);
 });
 
 test('an application with the cache and BullMQ is tested without Redis', async () => {
-  vi.stubEnv('REDIS_URL', '');
+  vi.stubEnv('REDIS_URL', 'redis://unused');
   onTestFinished(() => void vi.unstubAllEnvs());
   const { exports } = await run('BullModule', 'export { LettersProcessor, QueueModule };');
   const imports = [
@@ -230,7 +234,10 @@ test('an application with the cache and BullMQ is tested without Redis', async (
   vi.stubGlobal('AppModule', AppModule);
   vi.stubGlobal('LettersProcessor', exports['LettersProcessor']);
   onTestFinished(() => void vi.unstubAllGlobals());
-  const testing = (await run('replaceRedis', 'export { testing };')).exports['testing'] as TestingModule;
+  const result = await run('replaceRedis', 'export { moduleFixture };', (code) =>
+    code.replace('const moduleFixture', `${exampleOf('overrideProvider').code}$&`),
+  );
+  const testing = result.exports['moduleFixture'] as TestingModule;
   onTestFinished(() => testing.close());
   await testing.init();
   const cache = testing.get<Cache>('CACHE_MANAGER', inAnyModule);
