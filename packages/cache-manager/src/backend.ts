@@ -47,7 +47,9 @@ export class Backend {
     this.#options = options;
     this.client = client;
     this.resolver = resolver === undefined || isResolver(resolver) ? resolver : createResolver(resolver);
-    this.journal = previous?.journal.copyPending() ?? new Journal(options.journal);
+    this.journal =
+      previous?.journal.copyPending() ??
+      new Journal({ ...options.journal, isExact: !options.canDeleteRanges });
     this.#errors = new ErrorReporter({
       resolver: this.resolver,
       hasConnected: () => isLate || this.connection.queue.hasConnected,

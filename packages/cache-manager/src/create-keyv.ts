@@ -1,23 +1,24 @@
 import { Keyv, type Deserialize } from 'keyv';
+import { assertCanDeleteRanges } from './key-space.ts';
 import { setOwner } from './keyv-owner.ts';
 import { assertKeyv5, assertNotWrappedByNest } from './keyv-version.ts';
 import { readEntry } from './layout/keyv-entry.ts';
 import type { Caller } from './option-names.ts';
-import { parseStoreOptions, type StoreOptions } from './options.ts';
+import { parseStoreOptions, type ParsedStoreOptions, type StoreOptions } from './options.ts';
 import { SwitchmasterStore } from './store.ts';
 
 /** Creates a Keyv 5 on a new {@link SwitchmasterStore}. */
 export function createKeyv(options: StoreOptions, caller: Caller): Keyv {
   assertKeyv5();
   // With an explicit layout, the store does not warn about a Keyv without a namespace.
-  const { layout } = parseStoreOptions(options, caller);
-  return new StoreKeyv(Object.create(options, { layout: { value: layout } }) as StoreOptions);
+  const parsed = parseStoreOptions(options, caller);
+  return new StoreKeyv(Object.create(options, { layout: { value: parsed.layout } }) as StoreOptions, parsed);
 }
 
 class StoreKeyv extends Keyv {
-  readonly #options: StoreOptions;
+  readonly #options: ParsedStoreOptions;
 
-  constructor(options: StoreOptions) {
+  constructor(options: StoreOptions, parsed: ParsedStoreOptions) {
     super({
       store: new SwitchmasterStore(options),
       // Nest applies its CacheModule's `namespace` only to a Keyv that has none. So pass `undefined` here if
@@ -28,7 +29,7 @@ class StoreKeyv extends Keyv {
       deserialize: readEntry as Deserialize,
       ...(options.ttlMs !== undefined && { ttl: options.ttlMs }),
     });
-    this.#options = options;
+    this.#options = parsed;
     setOwner(this.store as SwitchmasterStore, this);
   }
 
@@ -37,12 +38,23 @@ class StoreKeyv extends Keyv {
   }
 
   override set namespace(namespace: string | undefined) {
-    const { layout = 'keyv' } = this.#options;
+    const { layout } = this.#options;
     if (namespace !== undefined && layout !== 'keyv') {
       const message = `The cache namespace '${namespace}' is ignored, because the layout '${layout}' has no namespaces. Remove one of the two options.`;
       process.emitWarning(message, 'SwitchmasterWarning');
     }
     super.namespace = namespace;
+  }
+
+  /** Keyv would turn the store's refusal into an `error` event, and resolve. */
+  override async clear(): Promise<void> {
+    assertCanDeleteRanges(this.#options);
+    await super.clear();
+  }
+
+  /** Leaves out Keyv's own fields, which can change while Nest 10 hashes them. */
+  toJSON(): unknown {
+    return { store: this.store as unknown };
   }
 
   /**

@@ -1,3 +1,4 @@
+import { SwitchmasterError } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
 import type { StaleRange } from './journal/stale-range.ts';
 import { parseNamespace } from './layout/keys.ts';
@@ -18,6 +19,7 @@ export class KeySpace {
     this.#layout = layouts[options.layout](options.keyPrefixSeparator);
     this.#namespace = options.namespace;
     this.#isDefaultIntended = isExplicit;
+    if (options.prefixes.ignored) process.emitWarning(ignoredPrefixMessage(options), 'SwitchmasterWarning');
   }
 
   get namespace(): string {
@@ -33,17 +35,18 @@ export class KeySpace {
   }
 
   get prefix(): string {
-    return this.#layout.prefixOf(this.#namespace);
+    return this.#options.prefixes.ofStore + this.#layout.prefixOf(this.#namespace);
   }
 
   prefixOf(namespace: string): string {
-    return namespace
-      ? this.#layout.prefixOf(parseNamespace(namespace, this.#options.keyPrefixSeparator))
-      : this.prefix;
+    if (!namespace) return this.prefix;
+    const { prefixes, keyPrefixSeparator } = this.#options;
+    return prefixes.ofStore + this.#layout.prefixOf(parseNamespace(namespace, keyPrefixSeparator));
   }
 
   /** @throws SwitchmasterError `INVALID_OPTION` if the pattern is missing, or can only match keys outside the cache. */
   rangeOf(glob: string): StaleRange {
+    assertCanDeleteRanges(this.#options);
     if (typeof glob !== 'string' || glob === '')
       throw validate.invalid('pattern', "a Redis glob pattern, such as 'user:*'", validate.show(glob));
     if (glob === '*' || this.#layout.owns(glob)) return { prefix: this.prefix, glob };
@@ -60,4 +63,18 @@ export class KeySpace {
       'SwitchmasterWarning',
     );
   }
+}
+
+export function assertCanDeleteRanges(options: ParsedStoreOptions): void {
+  if (!options.canDeleteRanges) throw new SwitchmasterError('INVALID_OPTION', ignoredPrefixMessage(options));
+}
+
+function ignoredPrefixMessage({ prefixes, canDeleteRanges }: ParsedStoreOptions): string {
+  const effect = canDeleteRanges
+    ? 'applications with the same namespace share their entries'
+    : 'keys() lists the keys of other applications, and clear() and deleteByPattern() refuse to run';
+  return (
+    `This client does not add its \`keyPrefix\` to the cache's keys, so ${effect}. ` +
+    `Set \`keyPrefix: '${prefixes.ignored}'\` on the store. To keep the current keys instead, pass a client without a prefix.`
+  );
 }

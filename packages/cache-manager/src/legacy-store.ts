@@ -62,7 +62,7 @@ export function createLegacyStore(options: StoreOptions): LegacyStore {
 export function legacyStoreOf(keyv: Keyv, defaultTtl?: number): LegacyStore {
   const adapter = keyv.store as SwitchmasterStore;
   const ttlOr = (ttl: unknown): number | undefined => (ttl as number | undefined) ?? keyv.ttl ?? defaultTtl;
-  return {
+  const store: LegacyStore = {
     adapter,
     get client() {
       return adapter.client;
@@ -90,6 +90,10 @@ export function legacyStoreOf(keyv: Keyv, defaultTtl?: number): LegacyStore {
     },
     disconnect: () => keyv.disconnect(),
   };
+  // Nest 10 accepts both the store and its factory.
+  const identity = { toJSON: () => ({ adapter, defaultTtl }) };
+  Object.assign(store.create, identity);
+  return Object.assign(store, identity);
 }
 
 /** Services read `store.client` in their constructors. The result is usable at once, and is also a promise for the host to await. */

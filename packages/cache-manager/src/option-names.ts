@@ -13,6 +13,7 @@ const optionNames: readonly string[] = [
   'resolver',
   'client',
   'namespace',
+  'keyPrefix',
   'keyPrefixSeparator',
   'throwOnErrors',
   'layout',

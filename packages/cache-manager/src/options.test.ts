@@ -11,6 +11,8 @@ describe('parseStoreOptions()', () => {
       resolver: undefined,
       client,
       namespace: 'cache',
+      prefixes: { ofClient: '', ofStore: '', ignored: '' },
+      canDeleteRanges: true,
       keyPrefixSeparator: '::',
       throwOnErrors: false,
       layout: 'keyv',

@@ -7,6 +7,7 @@ import { defaultSeparator, parseNamespace } from './layout/keys.ts';
 import { layouts, type LayoutName } from './layout/layout.ts';
 import type { MemorySettings } from './memory.ts';
 import { checkOptionNames, type Caller } from './option-names.ts';
+import { parseKeyPrefixes, type KeyPrefixes } from './redis/key-prefix.ts';
 
 /** Options of the circuit breaker, which stops sending commands during an outage. */
 export interface BreakerOptions {
@@ -69,6 +70,11 @@ export interface StoreOptions {
    */
   readonly namespace?: string | undefined;
   /**
+   * The start of every key in Redis, before the namespace. Unlike a client's `keyPrefix`, it works with every client. If the
+   * client has one too, this one must begin with it, and it is not added twice. Default: none.
+   */
+  readonly keyPrefix?: string | undefined;
+  /**
    * The string between the namespace and the key, as in `@keyv/redis`. With `':'`, `clear()` of the namespace `app` also
    * deletes the keys of a namespace `app:v2`. Default: `'::'`.
    */
@@ -85,7 +91,7 @@ export interface StoreOptions {
    * - `'no-namespace'`: the same without the prefix, like `@keyv/redis` without a namespace. `clear()` deletes every
    *   string whose key does not contain `::`.
    * - `'json'`: unprefixed keys and plain JSON values, like `cache-manager-redis-yet` and `cache-manager-ioredis-yet`.
-   *   `clear()` deletes every string in the database, and each read needs an extra `PTTL`.
+   *   `clear()` deletes every string in the database or under `keyPrefix`, and each read needs an extra `PTTL`.
    */
   readonly layout?: LayoutName | undefined;
   /**
@@ -110,9 +116,12 @@ export interface ParsedStoreOptions {
   readonly resolver: Resolver | Deployment | undefined;
   readonly client: CacheClient | undefined;
   readonly namespace: string;
+  readonly prefixes: KeyPrefixes;
   readonly keyPrefixSeparator: string;
   readonly throwOnErrors: boolean;
   readonly layout: LayoutName;
+  /** `false` if only an ignored prefix would have separated the store's keys from those of other applications. */
+  readonly canDeleteRanges: boolean;
   readonly ttlMs: number | undefined;
   readonly readTimeoutMs: number;
   readonly writeTimeoutMs: number;
@@ -130,13 +139,17 @@ export function parseStoreOptions(options: StoreOptions, caller: Caller = 'creat
     throw validate.invalid('resolver', 'a resolver or resolver options, unless `client` is set', 'none');
   }
   const keyPrefixSeparator = parseSeparator(options);
+  const prefixes = parseKeyPrefixes(options.keyPrefix ?? undefined, client);
+  const layout = parseLayout(options.layout, options.namespace);
   return {
     resolver: isSet(resolver) ? resolver : undefined,
     client: isSet(client) ? client : undefined,
     namespace: parseNamespace(options.namespace ?? 'cache', keyPrefixSeparator),
+    prefixes,
     keyPrefixSeparator,
     throwOnErrors: validate.flag(options.throwOnErrors, 'throwOnErrors', false),
-    layout: parseLayout(options.layout, options.namespace),
+    layout,
+    canDeleteRanges: layout === 'keyv' || !prefixes.ignored,
     ttlMs: parseTtl(options.ttlMs),
     readTimeoutMs: validate.duration(options.readTimeoutMs, 'readTimeoutMs', 250),
     writeTimeoutMs: validate.duration(options.writeTimeoutMs, 'writeTimeoutMs', 500),

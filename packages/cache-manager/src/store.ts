@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { validate } from '@switchmaster/core/internal';
 import { BackendManager } from './backend-manager.ts';
 import type { Breaker } from './breaker/breaker.ts';
@@ -28,6 +29,7 @@ export class SwitchmasterStore {
   /** Keyv 5 enables its iterator only for known dialects. */
   readonly opts: { dialect: string; [name: string]: unknown } = { dialect: 'redis' };
 
+  readonly #id = randomUUID();
   readonly #keySpace: KeySpace;
   readonly #backends: BackendManager;
   readonly #emitter = new StoreEmitter();
@@ -191,6 +193,7 @@ export class SwitchmasterStore {
    * database with `SCAN`. If Redis fails, it resolves with `false`, and the keys are misses until the journal has deleted them.
    *
    * @throws SwitchmasterError If Redis fails while 1,000 patterns are pending, even without `throwOnErrors`.
+   * @throws SwitchmasterError `INVALID_OPTION` if the layout has no namespaces, and the client's `keyPrefix` is not applied.
    *
    * @example
    * await keyv.store.deleteByPattern('user:*');
@@ -230,6 +233,11 @@ export class SwitchmasterStore {
   off<Name extends keyof StoreEvents>(name: Name, listener: (event: StoreEvents[Name]) => void): this {
     this.#emitter.off(name, listener);
     return this;
+  }
+
+  /** A unique, constant ID. Nest 10 identifies a dynamic module by its serialized options, and merges equal ones. */
+  toJSON(): string {
+    return `SwitchmasterStore ${this.#id}`;
   }
 
   get #reader(): EntryReader {

@@ -5,7 +5,6 @@ import type { Cache } from 'cache-manager';
 import { redisStore as ioredisYet } from 'cache-manager-ioredis-yet';
 import { redisStore as redisYet } from 'cache-manager-redis-yet';
 import { caching } from 'cache-manager5';
-import { Redis } from 'ioredis';
 import { Keyv } from 'keyv';
 import { createKeyv as createKeyv6 } from 'keyv-redis6';
 import { Keyv as Keyv6 } from 'keyv6';
@@ -34,8 +33,7 @@ const withColon = { namespace: 'app', keyPrefixSeparator: ':' };
 const noNamespace = { layout: 'no-namespace' } as const;
 const ours = (options: StoreOptions): Keyv => createStore(master.options(options));
 const bare = (options?: StoreOptions): SwitchmasterStore => new SwitchmasterStore(master.options(options));
-const json = (keyPrefix: string): Keyv =>
-  ours({ layout: 'json', client: autoDisconnect(new Redis(master.url, { keyPrefix })) });
+const json = (keyPrefix: string): Keyv => ours({ layout: 'json', keyPrefix });
 
 async function inNest(store: object, options: object = {}): Promise<Keyv> {
   const imports = [CacheModule.register({ stores: [store], ...options } as CacheModuleOptions)];
@@ -53,7 +51,7 @@ async function yet(library: 'redis' | 'ioredis', keyPrefix = ''): Promise<Store>
   return { get, set, delete: del, disconnect: () => store.client.disconnect() };
 }
 
-// The rows of the README's table.
+// The rows of the table in docs/cache.md.
 it.each<[string, (url: string) => Store | Promise<Store>, () => Keyv | Promise<Keyv>]>([
   ['@keyv/redis 6 with a namespace', (url) => createKeyv6(url, app), () => ours(app)],
   [
@@ -147,4 +145,14 @@ it("cache-manager 5 has store.client once it has awaited the store's factory", a
     ['b', 1],
   ]);
   expect([await store.deleteByPattern('a*'), await master.keys()]).toEqual([true, ['cache::b']]);
+});
+
+it('every form of a store serializes to a unique and constant value, which Nest 10 hashes', async () => {
+  const legacy = [1, 2].map(() => autoDisconnect(createLegacyStore(master.options())));
+  const stores = [...legacy, ...[ours({}), ours({}), bare(), bare()].map(autoDisconnect)];
+  const serialize = (values: object[]): string[] => values.map((value) => JSON.stringify(value));
+  const before = serialize(stores);
+  for (const store of stores) await store.set('a', '1');
+  expect([new Set(before).size, serialize(stores)]).toEqual([stores.length, before]);
+  expect(serialize(legacy.map(({ create }) => create))).toEqual(before.slice(0, 2));
 });

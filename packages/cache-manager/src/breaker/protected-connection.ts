@@ -3,6 +3,7 @@ import { closed, step, type Breaker, type BreakerInput, type BreakerSettings } f
 import type { Connection } from '../redis/client.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Layout } from '../layout/layout.ts';
+import type { KeyPrefixes } from '../redis/key-prefix.ts';
 import { RequestQueue } from '../redis/request-queue.ts';
 import { asStoreError, isFromWorkingMaster, isPermanentServerError } from '../redis/server-errors.ts';
 import { Replayer, type ReplayResult } from '../journal/replayer.ts';
@@ -17,6 +18,7 @@ export interface ProtectedConnectionOptions {
   readonly resolver: Resolver | undefined;
   readonly journal: Journal;
   readonly layout: Layout;
+  readonly prefixes: KeyPrefixes;
   readonly breaker: BreakerSettings;
   readonly readTimeoutMs: number;
   readonly writeTimeoutMs: number;

@@ -3,12 +3,14 @@ import type { ErrorReporter } from '../error-reporter.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { Memory } from '../memory.ts';
+import type { KeyPrefixes } from '../redis/key-prefix.ts';
 
 export interface EntriesOptions {
   readonly connection: ProtectedConnection;
   readonly errors: ErrorReporter;
   readonly journal: Journal;
   readonly layout: Layout;
+  readonly prefixes: KeyPrefixes;
   readonly memory: Memory | undefined;
   readonly readTimeoutMs: number;
   readonly writeTimeoutMs: number;

@@ -52,14 +52,13 @@ export async function* listEntries(
   }
 }
 
-function scanOptionsOf({ connection, layout, readTimeoutMs }: EntriesOptions): ScanOptions {
+function scanOptionsOf({ connection, layout, prefixes, readTimeoutMs }: EntriesOptions): ScanOptions {
   const { queue } = connection;
   const trackedQueue: ScanOptions['queue'] = {
-    keyPrefix: queue.keyPrefix,
     get generation() {
       return queue.generation;
     },
     request: (command, timeoutMs) => connection.track(() => queue.request(command, timeoutMs)),
   };
-  return { queue: trackedQueue, layout, timeoutMs: readTimeoutMs };
+  return { queue: trackedQueue, layout, prefixes, timeoutMs: readTimeoutMs };
 }

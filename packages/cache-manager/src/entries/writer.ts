@@ -100,13 +100,13 @@ export class EntryWriter {
   }
 
   async #scanAndDelete(range: StaleRange): Promise<Failure | undefined> {
-    const { journal, connection, layout, clearTimeoutMs } = this.#options;
+    const { journal, connection, layout, prefixes, clearTimeoutMs } = this.#options;
     const operation = range.glob === '*' ? 'clear()' : 'deleteByPattern()';
     if (!connection.isAvailable) await connection.waitForFailover();
     if (!connection.isAvailable) return new Failure(operation);
     const { mark } = journal;
     try {
-      await deleteRanges([range], { layout, queue: connection.queue, timeoutMs: clearTimeoutMs });
+      await deleteRanges([range], { layout, prefixes, queue: connection.queue, timeoutMs: clearTimeoutMs });
       journal.cleared(range, performance.now(), mark);
       return undefined;
     } catch (error) {

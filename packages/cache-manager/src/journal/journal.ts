@@ -7,6 +7,8 @@ export interface JournalSettings {
   readonly maxKeys: number;
   /** How long successful deletes are remembered, in case they were not replicated. */
   readonly windowMs: number;
+  /** Keeps every stale key by name, because a filter could match the keys of other applications. */
+  readonly isExact?: boolean;
 }
 
 interface PendingRange extends StaleRange {
@@ -91,7 +93,7 @@ export class Journal {
   /** Records a failed write or delete of `key`, which begins with `prefix`. */
   invalidate(key: string, prefix: string): void {
     this.#keys.set(key, ++this.#failures);
-    if (this.#keys.size <= this.#settings.maxKeys) return;
+    if (this.#keys.size <= this.#settings.maxKeys || this.#settings.isExact) return;
     const filter = this.#ranges.get(idOf({ prefix }))?.filter ?? new KeyFilter();
     for (const name of this.#takeWithin(prefix)) filter.add(name);
     this.#addRange({ prefix, filter });

@@ -18,6 +18,7 @@ it('a replay ends although further writes fail during each round trip', async ()
     queue,
     journal,
     layout: layouts.keyv('::'),
+    prefixes: { ofClient: '', ofStore: '', ignored: '' },
     timeoutMs: 500,
     onRejected() {},
   });

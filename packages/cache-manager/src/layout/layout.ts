@@ -5,7 +5,7 @@ import { escapeMarkers, mayHaveMarkers, revive } from './telejson.ts';
 /** How keys and values are stored in Redis. The rest of the store sees only serialized Keyv entries. */
 export interface Layout {
   prefixOf(namespace: string): string;
-  /** Whether a key with the right prefix belongs to the cache. `clear()` deletes only such keys. */
+  /** Whether a key belongs to the cache, judging by the part after its prefix. `clear()` deletes only such keys. */
   owns(key: string): boolean;
   /** Converts between Keyv entries and the stored format, if they differ. `expires` is a Unix time in milliseconds. */
   readonly values?: {

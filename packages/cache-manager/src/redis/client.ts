@@ -32,8 +32,6 @@ interface Unref {
 export interface Connection {
   readonly client: CacheClient;
   readonly isReady: boolean;
-  /** The client's own key prefix. The client does not add it to `SCAN` patterns or strip it from results. */
-  readonly keyPrefix: string;
   send(args: readonly string[]): Promise<unknown>;
   /** Connects the client if it has not started connecting. */
   open(): void;
@@ -76,7 +74,6 @@ function ioredisConnection(client: IoredisClient): Connection {
     get isReady() {
       return client.status === 'ready';
     },
-    keyPrefix: client.options?.keyPrefix ?? '',
     send: (args) => client.call(...(args as readonly [command: string, ...string[]])),
     open() {
       if (client.status === 'wait') client.connect().catch(() => {});
@@ -96,7 +93,6 @@ function nodeRedisConnection(client: NodeRedisClient): Connection {
     get isReady() {
       return client.isReady;
     },
-    keyPrefix: '',
     send: (args) => client.sendCommand(args, withoutTimeout),
     open() {
       if (!client.isOpen) client.connect().catch(() => {});

@@ -9,7 +9,6 @@ const notInstalled = (): never => {
 const client = (name: string): object => ({
   call: async () => name,
   status: 'ready',
-  options: { keyPrefix: name },
 });
 
 afterEach(() => {
@@ -21,7 +20,7 @@ describe('createDefaultClient()', () => {
   it('prefers node-redis, and disables its offline queue', async () => {
     const createClient = vi.fn<() => object>(() => client('node-redis'));
     vi.doMock('@switchmaster/node-redis', () => ({ createClient }));
-    expect((await createDefaultClient(resolver)).keyPrefix).toBe('node-redis');
+    expect(await (await createDefaultClient(resolver)).send(['PING'])).toBe('node-redis');
     expect(createClient).toHaveBeenCalledWith(resolver, { disableOfflineQueue: true });
   });
 
@@ -29,7 +28,7 @@ describe('createDefaultClient()', () => {
     const createRedis = vi.fn<() => object>(() => client('ioredis'));
     vi.doMock('@switchmaster/node-redis', () => ({ createClient: notInstalled }));
     vi.doMock('@switchmaster/ioredis', () => ({ createRedis }));
-    expect((await createDefaultClient(resolver)).keyPrefix).toBe('ioredis');
+    expect(await (await createDefaultClient(resolver)).send(['PING'])).toBe('ioredis');
     const options = { enableOfflineQueue: false, autoResendUnfulfilledCommands: false };
     expect(createRedis).toHaveBeenCalledWith(resolver, options);
   });

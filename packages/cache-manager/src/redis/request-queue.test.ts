@@ -16,7 +16,6 @@ afterEach(() => {
 class Client implements Connection {
   readonly client = undefined as never;
   isReady = true;
-  readonly keyPrefix = '';
   readonly sent: string[] = [];
   readonly #pending: { resolve(reply: unknown): void; reject(error: Error): void }[] = [];
   #listener: ConnectionListener | undefined;

@@ -67,10 +67,6 @@ export class RequestQueue {
     else this.#use(source);
   }
 
-  get keyPrefix(): string {
-    return this.#current?.keyPrefix ?? '';
-  }
-
   get hasConnected(): boolean {
     return this.#hasConnected;
   }

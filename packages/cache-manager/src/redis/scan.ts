@@ -2,11 +2,13 @@ import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
 import { matcherOf, type StaleRange } from '../journal/stale-range.ts';
 import { patternOf } from '../layout/keys.ts';
 import type { Layout } from '../layout/layout.ts';
+import type { KeyPrefixes } from './key-prefix.ts';
 import type { RequestQueue } from './request-queue.ts';
 
 export interface ScanOptions {
-  readonly queue: Pick<RequestQueue, 'request' | 'keyPrefix' | 'generation'>;
+  readonly queue: Pick<RequestQueue, 'request' | 'generation'>;
   readonly layout: Layout;
+  readonly prefixes: KeyPrefixes;
   readonly timeoutMs: number;
 }
 
@@ -29,15 +31,15 @@ export async function* scan(
   const generations = new Set<object>();
   let cursor = '0';
   do {
-    const { queue, layout, timeoutMs } = nextOptions();
-    const pattern = patternOf(queue.keyPrefix + prefix, glob);
+    const { queue, layout, prefixes, timeoutMs } = nextOptions();
+    const pattern = patternOf(prefixes.ofClient + prefix, glob);
     const args = ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(maxKeysPerCommand), 'TYPE', 'string'];
     const [next, keys] = (await queue.request(args, timeoutMs)) as [unknown, unknown[]];
     generations.add(queue.generation);
     cursor = String(next);
     // Strip the client's prefix, because the client adds it again to later commands.
-    const names = keys.map((key) => String(key).slice(queue.keyPrefix.length));
-    const owned = names.filter((name) => layout.owns(name));
+    const names = keys.map((key) => String(key).slice(prefixes.ofClient.length));
+    const owned = names.filter((name) => layout.owns(name.slice(prefix.length)));
     if (owned.length > 0) yield owned;
   } while (cursor !== '0');
   if (generations.size > 1) throw interruptedError();
