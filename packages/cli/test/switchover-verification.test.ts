@@ -1,8 +1,8 @@
 import { createServers } from '@switchmaster/core';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { defaultLimits, SwitchoverContext } from './context.ts';
-import { verify } from './verification.ts';
+import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
+import { verify } from '../src/switchover/verification.ts';
 
 test('a running full synchronization passes the verification, but a broken link does not', async () => {
   await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
