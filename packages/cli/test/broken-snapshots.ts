@@ -24,9 +24,43 @@ const seeingDown = [1, 2, 3].map((number) => aSentinel(number, { replicas: viewO
 const syncDelay = { 'repl-diskless-sync': 'yes', 'repl-diskless-sync-delay': 5 };
 const memory = { maxmemory: 1_000_000, maxmemory_policy: 'noeviction' };
 
+const pings = (seconds: number): Partial<Snapshot> =>
+  nodes({ '10.0.0.2': { config: config({ 'repl-ping-replica-period': seconds, 'repl-timeout': 60 }) } });
+
+/** Every node has a backlog of 64 MB, which is half full. */
+function withBacklog(limitMb: number, dataMb: number, policy = 'noeviction'): Partial<Snapshot> {
+  const mb = 2 ** 20;
+  const usage = {
+    used_memory: (dataMb + 32) * mb,
+    mem_replication_backlog: 32 * mb,
+    maxmemory_policy: policy,
+  };
+  const limits = config({ maxmemory: limitMb * mb, 'repl-backlog-size': 64 * mb });
+  return {
+    nodes: healthySnapshot().nodes.map((node) => ({
+      ...node,
+      config: limits,
+      info: info(node.address.host, usage),
+    })),
+  };
+}
+
 /** A title, the change to a healthy snapshot, and the expected findings as `severity rule`. */
 export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly string[]][] = [
   ['a healthy deployment', {}, []],
+  ['a ping period within repl-timeout', pings(60), []],
+  ['a ping period of a day', pings(86_400), ['warning ping-period']],
+  ['a temporary ping period', pings(1_000_010), ['warning unfinished-switchover']],
+  [
+    'a ping period that was raised twice',
+    pings(1_086_400),
+    ['warning unfinished-switchover', 'warning ping-period'],
+  ],
+  ['a backlog without maxmemory', withBacklog(0, 20), []],
+  ['a backlog that fits', withBacklog(256, 190), []],
+  ['a backlog that does not fit', withBacklog(256, 200), ['warning backlog-size']],
+  ['a backlog in a full cache', withBacklog(256, 200, 'allkeys-lru'), []],
+  ['a backlog that takes most of a cache', withBacklog(80, 20, 'allkeys-lru'), ['warning backlog-size']],
   [
     'one sentinel marks every replica as down',
     sentinels({ 2: { replicas: [down('10.0.0.2'), down('10.0.0.3')] } }),

@@ -50,7 +50,10 @@ function parse(line: string): { env: Record<string, string>; argv: string[] } {
 
 function withSentinels(text: string): string {
   const [first] = cluster.sentinels;
-  const withHostFlags = text.replace(/-h s1(?: -p 26379)?/, `-h ${first?.host} -p ${first?.port}`);
+  const withHostFlags = text.replace(
+    /-h (?:s1|127\.0\.0\.1)(?: -p 26379)?/,
+    `-h ${first?.host} -p ${first?.port}`,
+  );
   return withHostFlags.replace('/etc/redis', folder).replaceAll(/\bs([123]):26379/g, (_, number: string) => {
     const { host, port } = cluster.sentinels[Number(number) - 1] ?? { host: '', port: 0 };
     return `${host}:${port}`;

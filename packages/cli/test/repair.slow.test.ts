@@ -2,7 +2,8 @@ import { type Cluster, type ClusterNode, eventually, startCluster } from '@switc
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { headlineOf } from '../src/doctor/headline.ts';
 import { endOutage, recoveryFor, takeSnapshot } from '../src/repair/end-outage.ts';
-import { assertNoLeaks, optionsFor } from './doctor-support.ts';
+import { Operator } from './advice/operator.ts';
+import { assertNoLeaks, findings, ofRule, optionsFor } from './doctor-support.ts';
 import { runProgram } from './program.ts';
 import { flagsOf, pollOften } from './switchover-support.ts';
 
@@ -37,6 +38,16 @@ it('ends a CLIENT PAUSE, which the doctor reports as an outage', async () => {
   await eventually(async () => expect((await headline()).text).toContain('has paused writes'));
   expect(await repair()).toMatchObject({ code: 0 });
   await expectWritable();
+});
+
+it("reports a ping period that it cannot restore, until the doctor's advice is followed", async () => {
+  await master.command('CONFIG', 'SET', 'repl-ping-replica-period', 86_400);
+  const { code, stdout } = await repair();
+  expect(stdout).toContain('repl-ping-replica-period is 86400');
+  expect(code).toBe(1);
+  for (const finding of ofRule('ping-period', await findings(cluster, options())))
+    await new Operator({ password: 'secret' }).follow(finding);
+  expect(await repair()).toMatchObject({ code: 0 });
 });
 
 it('does not let --yes answer whether a hung master is really gone', async () => {

@@ -1,7 +1,8 @@
-import { addressKey, sameAddress } from '@switchmaster/core';
+import { addressKey, formatAddress, sameAddress } from '@switchmaster/core';
 import { countKeys, lossOnResync } from '@switchmaster/core/internal';
 import { type Row, toNumber } from '../replies.ts';
 import type { Precondition } from './advice.ts';
+import { count } from './format.ts';
 import {
   hasFlag,
   isQueryable,
@@ -89,6 +90,13 @@ export function isMasterOutdated(snapshot: Snapshot): boolean {
   return !hasReplica && replicasAheadOfMaster(snapshot).length > 0;
 }
 
+/** Precedes advice that lets the replicas synchronize. Empty, or a sentence with a trailing space. */
+export function backupNote(snapshot: Snapshot): string {
+  return replicasAheadOfMaster(snapshot).length > 0
+    ? 'Follow the rule replica-link first, because a replica discards its data when it reconnects. '
+    : '';
+}
+
 /** The precondition of most advice: a change during an outage may prolong it. */
 export const masterIsHealthy: Precondition = (snapshot) => {
   if (isFailingOver(snapshot)) return 'Wait until the failover has finished, then run the doctor again.';
@@ -146,4 +154,21 @@ export function sharesReplicationId(one: NodeSnapshot, other: NodeSnapshot): boo
   const follows = (a: NodeSnapshot, b: NodeSnapshot): boolean =>
     a.replicates !== undefined && sameAddress(a.replicates, b.address);
   return (oneIds ?? []).some((id) => otherIds?.includes(id)) || follows(one, other) || follows(other, one);
+}
+
+/**
+ * Whether `node` has keys, and neither it nor `master` continues the other's replication history. Two nodes with only a
+ * common ancestor have diverged, and either may have the newer data.
+ */
+export function hasUnrelatedData(node: NodeSnapshot, master: NodeSnapshot): boolean {
+  const continues = ({ info }: NodeSnapshot, other: NodeSnapshot): boolean =>
+    [info.get('master_replid'), info.get('master_replid2')].includes(other.info.get('master_replid') ?? '');
+  return keyCount(node) !== 0 && !continues(master, node) && !continues(node, master);
+}
+
+/** What to ask before `REPLICAOF` deletes data that may exist nowhere else. */
+export function deletionQuestion(node: NodeSnapshot): string {
+  const keys = keyCount(node);
+  const data = keys === undefined ? 'data' : count(keys, 'key');
+  return `Does ${formatAddress(node.address)} belong to this deployment, and may its ${data} be deleted?`;
 }

@@ -1,4 +1,4 @@
-import { checkServerIdentity } from 'node:tls';
+import { checkServerIdentity, type DetailedPeerCertificate } from 'node:tls';
 import { type Member, query } from '../deployment.ts';
 import type { Certificate, ConnectionFailure } from './snapshot.ts';
 import { ReplyError, type Reply } from '@switchmaster/core';
@@ -56,8 +56,15 @@ function commandName([name, second]: Command): string {
 export function certificateOf({ address, connection }: Member): Certificate | undefined {
   const certificate = connection?.certificate;
   if (!certificate?.valid_to) return undefined;
+  // A root is its own issuer, so the set ends the loop.
+  const chain = new Set<Partial<DetailedPeerCertificate>>([certificate]);
+  for (const { issuerCertificate } of chain) if (issuerCertificate) chain.add(issuerCertificate);
+  const validUntil = Math.min(
+    ...[...chain].flatMap(({ valid_to }) => (valid_to ? Date.parse(valid_to) : [])),
+  );
   return {
-    validUntil: Date.parse(certificate.valid_to),
+    validUntil,
+    isLimitedByCa: validUntil < Date.parse(certificate.valid_to),
     mismatch: checkServerIdentity(address.host, certificate)?.message,
   };
 }

@@ -13,7 +13,10 @@ export interface ConnectionFailure {
 }
 
 export interface Certificate {
+  /** The earliest expiry in the chain. */
   readonly validUntil: number;
+  /** Whether that is the expiry of a CA. */
+  readonly isLimitedByCa?: boolean;
   /** Why the certificate does not match the announced host, or `undefined` if it does. */
   readonly mismatch: string | undefined;
 }
@@ -145,6 +148,11 @@ export function isSameProcess(one: NodeSnapshot, other: NodeSnapshot): boolean {
 
 export function isLoading({ info }: NodeSnapshot): boolean {
   return info.get('loading') === '1';
+}
+
+/** The bytes that count towards `maxmemory`. */
+export function usedMemory({ info }: NodeSnapshot): number {
+  return (toNumber(info.get('used_memory')) ?? 0) - (toNumber(info.get('mem_not_counted_for_evict')) ?? 0);
 }
 
 /** `replica-priority`, from the node or else from a sentinel. */

@@ -11,6 +11,7 @@ import type { Context } from '../context.ts';
 import { formatStep, groupSteps } from '../doctor/advice.ts';
 import { describeMasterFailure } from '../doctor/connection-failure.ts';
 import { headlineOf } from '../doctor/headline.ts';
+import { pingPeriod } from '../doctor/rules/ping-period.ts';
 import {
   isQueryable,
   isUnresponsive,
@@ -161,11 +162,8 @@ async function runningSwitchover(servers: Servers, { address }: NodeSnapshot): P
  * Applies the fixes, then runs `CLIENT UNPAUSE` on the nodes. In this order, a second master is demoted before it can
  * accept writes again. Returns a message for each failure.
  */
-async function applyFixes(
-  { connection }: Run,
-  fixes: readonly Fix[],
-  { name, nodes }: Snapshot,
-): Promise<string[]> {
+async function applyFixes({ connection }: Run, fixes: readonly Fix[], snapshot: Snapshot): Promise<string[]> {
+  const { name, nodes } = snapshot;
   const servers = createServers(connection);
   const failures: string[] = [];
   // A second master that could not be demoted stays paused, because its writes would be lost.
@@ -183,6 +181,8 @@ async function applyFixes(
       failures.push(`CLIENT UNPAUSE failed at ${node.label}: ${(error as Error).message}`);
     });
   }
+  for (const { what } of pingPeriod.check(snapshot))
+    failures.push(`${what} Its original value is unknown. Run "switchmaster doctor".`);
   return failures;
 }
 

@@ -1,4 +1,5 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { hasUnrelatedData } from '../doctor/outage.ts';
 import {
   hasFlag,
   isQueryable,
@@ -77,8 +78,16 @@ export function repairBlocker(snapshot: Snapshot): string | undefined {
   );
   if (reported.size > 1) return `the sentinels report ${[...reported].join(' and ')} as the master`;
   const master = masterOf(snapshot);
-  if (master?.role === 'master') return undefined;
+  if (master?.role === 'master') return demotionBlocker(snapshot, master);
   return `the reported master ${[...reported].join('')} ${master && isQueryable(master) ? 'is a replica' : 'does not respond'}`;
+}
+
+/** The sentinels usually demote such a node within seconds. If they do not, only the operator may delete its data. */
+function demotionBlocker(snapshot: Snapshot, master: NodeSnapshot): string | undefined {
+  const second = replicasOf(snapshot).find(
+    (node) => node.role === 'master' && hasUnrelatedData(node, master),
+  );
+  return second && `the second master ${formatAddress(second.address)} has data that the master may lack`;
 }
 
 function priorityFix({ address, config, info }: NodeSnapshot): SettingFix[] {

@@ -15,9 +15,9 @@ const dead = (host: string): NodeSnapshot =>
 const replica = (host: string, fields: Fields = {}): NodeSnapshot =>
   aNode(host, { info: info(host, { slave_repl_offset: 900, master_link_down_since_seconds: 3, ...fields }) });
 
-function promoted(host: string, formerId: string): NodeSnapshot {
+function promoted(host: string, formerId: string, fields: Fields = {}): NodeSnapshot {
   const ids = { master_replid: 'b'.repeat(40), master_replid2: formerId.repeat(40) };
-  return aNode(host, { role: 'master', replicates: undefined, info: info(host, ids) });
+  return aNode(host, { role: 'master', replicates: undefined, info: info(host, { ...ids, ...fields }) });
 }
 
 /** The row of a sentinel whose `INFO` is up to date. */
@@ -48,6 +48,7 @@ const unlisted = (
   unmonitored,
 });
 const soon = { 'down-after-milliseconds': 5000 };
+const withKeys = replica('10.0.0.3', { db0: 'keys=5', master_replid: 'a'.repeat(40) });
 const inSync = [replica('10.0.0.2'), replica('10.0.0.3')];
 const stalePreferred = [
   replica('10.0.0.2'),
@@ -129,6 +130,21 @@ describe('recoveryAdvice()', () => {
       'switches to a listed node that was promoted by hand, without SENTINEL REMOVE',
       outage([promoted('10.0.0.2', 'a')]),
       /^Switch the sentinels to 10.0.0.2:6379(?!.*REMOVE).*SENTINEL FAILOVER/,
+    ],
+    [
+      'asks before it discards the writes of a node that was promoted by hand',
+      outage([promoted('10.0.0.2', 'a', { db0: 'keys=9', master_repl_offset: 800 }), withKeys]),
+      /Have you backed up 10.0.0.2:6379/,
+    ],
+    [
+      'asks before it switches to a node that was behind at its promotion',
+      outage([promoted('10.0.0.2', 'a', { second_repl_offset: 500 }), withKeys]),
+      /Have you backed up 10.0.0.3:6379/,
+    ],
+    [
+      'does not ask if that node had every write',
+      outage([promoted('10.0.0.2', 'a', { second_repl_offset: 901 }), withKeys]),
+      /^Switch the sentinels[^?]*$/,
     ],
     [
       'waits for a sentinel that is reconnecting to the replica',

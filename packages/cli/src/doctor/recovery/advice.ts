@@ -25,6 +25,7 @@ import {
 import { manualFailover } from './manual-failover.ts';
 import {
   actingMaster,
+  divergedFrom,
   downWithNewerData,
   hasLostOffset,
   hasSameData,
@@ -82,7 +83,8 @@ function upstreamMaster(snapshot: Snapshot): NodeSnapshot | undefined {
 }
 
 function sentinelsWillSelect(snapshot: Snapshot, target: NodeSnapshot): boolean {
-  if (masterState(snapshot) === 'replica' || areNodesLocked(snapshot)) return false;
+  // Sentinel accepts LOADING as a reply, so it does not mark such a master as down.
+  if (['replica', 'loading'].includes(masterState(snapshot)) || areNodesLocked(snapshot)) return false;
   return monitoringSentinels(snapshot).every((sentinel) => {
     const { selected } = forecast(snapshot, sentinel);
     return selected !== undefined && hasSameData(selected, target);
@@ -140,10 +142,13 @@ function confirmationQuestions(
   const belongsToDeployment =
     (master && target.replicates && sameAddress(target.replicates, master.address)) === true ||
     snapshot.nodes.some((node) => node === target || sharesReplicationId(node, target));
+  const diverged = addressesOf(divergedFrom(snapshot, target));
   return [
     // A master that is only cut off may still serve other clients.
     state === 'unreachable' && `Is the host of ${oldMaster} down, and not just unreachable from here?`,
     state === 'hung' && `Has ${oldMaster} been unresponsive for longer than a slow command takes?`,
+    diverged.length > 0 &&
+      `Have you backed up ${list(diverged)}, which may have writes that ${newMaster} lacks?`,
     !belongsToDeployment && `Does ${newMaster} hold the data of this deployment?`,
     target.role === 'replica' &&
       priorityOf(snapshot, target) === '0' &&

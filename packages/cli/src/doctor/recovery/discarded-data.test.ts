@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { healthySnapshot, info, nodes } from '../../../test/healthy-snapshot.ts';
+import { aNode, config, healthySnapshot, info, nodes } from '../../../test/healthy-snapshot.ts';
+import { repairBlocker } from '../../repair/fixes.ts';
 import { runRules } from '../run-rules.ts';
 import type { NodeSnapshot, Snapshot } from '../snapshot.ts';
 
@@ -49,4 +50,44 @@ it.each<[string, number, Fields]>([
 
 it('a master that has just started empty is replaced', () => {
   expect(adviceOf('replica-link', restarted(5, { rdb_last_load_keys_loaded: 0 }))).toMatch(/^Promote/);
+});
+
+it.each([
+  [6, /^Promote/],
+  [3600, /^Back up both/],
+  [-1, /^Back up both/],
+])('a master has been loading for 5 s, and the links have been down for %i s: %s', (seconds, advice) => {
+  const snapshot = restarted(
+    seconds,
+    { loading: 1, uptime_in_seconds: 5 },
+    { config: config({ appendonly: 'no' }) },
+  );
+  expect(adviceOf('refuses-writes', snapshot)).toMatch(advice);
+});
+
+it.each(['master-auth', 'server-rights'])('%s warns before it reconnects replicas that are ahead', (rule) => {
+  const denied = { user: 'replica', purpose: 'replication', command: 'PSYNC', aclRules: ['+psync'] } as const;
+  const snapshot = restarted(5, {}, { hasMasterAuth: false, missingPermissions: [denied] });
+  expect(adviceOf(rule, snapshot)).toMatch(/^Follow the rule replica-link first/);
+});
+
+const promoted = { '10.0.0.1': { info: info('10.0.0.1', { master_replid: 'bb', master_replid2: 'aa' }) } };
+const asMaster = { role: 'master', replicates: undefined } as const;
+
+it.each<[string, boolean, Fields]>([
+  ['the old master', false, { master_replid: 'aa' }],
+  ['an abandoned candidate', false, { master_replid: 'cc', master_replid2: 'bb' }],
+  ['a node with a common ancestor', true, { master_replid: 'cc', master_replid2: 'aa' }],
+  ['an unrelated node', true, { master_replid: 'cc' }],
+])('only the operator may delete the data of %s: %s', (_, mustAsk, fields) => {
+  const data = { info: info('10.0.0.2', { db0: 'keys=5', ...fields }) };
+  const chained = { ...data, replicates: { host: '10.0.0.3', port: 6379 } };
+  const listed = (node: Partial<NodeSnapshot>) => healthySnapshot(nodes({ ...promoted, '10.0.0.2': node }));
+  const unlisted = (node: Partial<NodeSnapshot>) =>
+    healthySnapshot({ ...nodes(promoted), unmonitored: [aNode('10.0.0.9', node)] });
+  const question = 'may its 5 keys be deleted?';
+  expect(repairBlocker(listed({ ...data, ...asMaster })) !== undefined).toBe(mustAsk);
+  expect(adviceOf('wrong-master', listed(chained))?.includes(question)).toBe(mustAsk);
+  expect(adviceOf('wrong-master', unlisted(chained))?.includes(question)).toBe(mustAsk);
+  expect(adviceOf('stale-master', unlisted({ ...data, ...asMaster }))).toContain(question);
 });

@@ -4,6 +4,7 @@ import { keyCount, offsetOf, sharesReplicationId, wasReplica } from '../outage.t
 import {
   isLoading,
   isQueryable,
+  isSameProcess,
   isUnresponsive,
   masterOf,
   type NodeSnapshot,
@@ -55,6 +56,21 @@ export function actingMaster(snapshot: Snapshot, newest: NodeSnapshot | undefine
     .filter((node) => (newest ? sharesReplicationId(node, newest) : wasReplica(node)))
     .toSorted((a, b) => offsetOf(b) - offsetOf(a));
   return acting && (!newest || offsetOf(acting) >= offsetOf(newest)) ? acting : undefined;
+}
+
+/**
+ * The responding nodes that may have writes which `target` lacks, whatever their offsets are: other masters, and replicas
+ * that received more after `target` was promoted.
+ */
+export function divergedFrom(snapshot: Snapshot, target: NodeSnapshot): NodeSnapshot[] {
+  const unmonitored = snapshot.unmonitored.filter((node) => sharesReplicationId(node, target));
+  const isPastPromotion = (node: NodeSnapshot): boolean =>
+    !(node.replicates && sameAddress(node.replicates, target.address)) &&
+    node.info.get('master_replid') === target.info.get('master_replid2') &&
+    offsetOf(node) >= Number(target.info.get('second_repl_offset'));
+  return [...replicasOf(snapshot), ...unmonitored]
+    .filter((node) => !isSameProcess(node, target) && keyCount(node) !== 0)
+    .filter((node) => node.role === 'master' || isPastPromotion(node));
 }
 
 /** The nodes that are down, and were still receiving writes after `replica` lost its link to the master. */

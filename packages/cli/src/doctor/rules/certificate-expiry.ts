@@ -13,7 +13,7 @@ export const certificateExpiry: Rule = {
   check: ({ nodes, sentinels, at }) =>
     [...nodes, ...sentinels].flatMap((server) => {
       if (server.failure?.reason === 'certificate' && /expired/.test(server.failure.message))
-        return [finding(server, 'problem', 'has expired')];
+        return [finding(server, 'problem', 'has expired, or that of its CA has')];
       const days = Math.floor(((server.certificate?.validUntil ?? Infinity) - at) / dayMs);
       if (days > soonDays) return [];
       const when = days < 0 ? 'has expired' : `expires in ${count(days, 'day')}`;
@@ -26,14 +26,16 @@ function finding(
   severity: Finding['severity'],
   when: string,
 ): Finding {
+  const isCa = server.certificate?.isLimitedByCa;
+  const renewCa = isCa ? 'Renew the CA, and add it to the CA file of every server and client. ' : '';
   return {
     severity,
-    what: `The certificate of ${nameOf(server)} ${when}.`,
+    what: `${isCa ? 'A CA certificate in the chain' : 'The certificate'} of ${nameOf(server)} ${when}.`,
     why: 'Once it has expired, clients that verify certificates cannot connect. Replication and Sentinel stop too if they use TLS.',
     todo:
       server.kind === 'node'
-        ? 'Replace the certificate and key files. To reload them without a restart, run CONFIG SET tls-cert-file with the current path.'
-        : 'Replace the certificate and restart the sentinel. Sentinels do not support CONFIG SET.',
+        ? `${renewCa}Replace the certificate and key files. To reload them without a restart, run CONFIG SET tls-cert-file with the current path.`
+        : `${renewCa}Replace the certificate and restart the sentinel. Sentinels do not support CONFIG SET.`,
     about: [formatAddress(server.address)],
   };
 }

@@ -33,6 +33,8 @@ import { unconfirmedReplica } from './unconfirmed-replica.ts';
 import { nodeSettings } from './node-settings.ts';
 import { minReplicas } from './min-replicas.ts';
 import { persistence } from './persistence.ts';
+import { backlogSize } from './backlog-size.ts';
+import { pingPeriod } from './ping-period.ts';
 import { noConfigFile } from './no-config-file.ts';
 import { failoverTimeout } from './failover-timeout.ts';
 import { downAfter } from './down-after.ts';
@@ -83,6 +85,8 @@ export const rules: readonly Rule[] = [
   nodeSettings,
   minReplicas,
   persistence,
+  backlogSize,
+  pingPeriod,
   noConfigFile,
   failoverTimeout,
   downAfter,

@@ -1,3 +1,4 @@
+import { backupNote } from '../outage.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf } from '../snapshot.ts';
 import { list } from '../format.ts';
@@ -5,7 +6,8 @@ import { list } from '../format.ts';
 export const masterAuth: Rule = {
   name: 'master-auth',
   summary: 'Nodes without the masterauth that they need as replicas.',
-  check({ nodes }) {
+  check(snapshot) {
+    const { nodes } = snapshot;
     const requiresAuth = nodes.some(({ allowsAnonymous }) => allowsAnonymous === false);
     const affected = nodes.filter(({ hasMasterAuth }) => hasMasterAuth === false);
     if (!requiresAuth || affected.length === 0) return [];
@@ -14,7 +16,7 @@ export const masterAuth: Rule = {
         severity: 'problem',
         what: `The nodes require a password, but masterauth is not set at ${list(addressesOf(affected))}.`,
         why: 'After a failover, such a node cannot authenticate to the new master and stops replicating.',
-        todo: 'Run CONFIG SET masterauth and CONFIG REWRITE on every node, including the master. Set masteruser too, unless replication uses the default user.',
+        todo: `${backupNote(snapshot)}Run CONFIG SET masterauth and CONFIG REWRITE on every node, including the master. Set masteruser too, unless replication uses the default user.`,
         about: addressesOf(affected),
       },
     ];

@@ -1,15 +1,17 @@
 import { formatAddress } from '@switchmaster/core';
 import { parseFields, toNumber } from '../../replies.ts';
 import { type Advice, runAt } from '../advice.ts';
-import { bytes, count } from '../format.ts';
+import { bytes, count, duration } from '../format.ts';
 import { isMasterOutdated, masterState } from '../outage.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
 import { outdatedMasterAdvice } from '../recovery/outdated-master.ts';
-import { replicasByRecency } from '../recovery/newest-data.ts';
+import { linkDownMs, replicasByRecency } from '../recovery/newest-data.ts';
 import type { Finding, Rule } from '../rule.ts';
-import { masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
+import { masterOf, type NodeSnapshot, replicasOf, type Snapshot, usedMemory } from '../snapshot.ts';
 
 const nearlyFull = 0.9;
+/** `INFO` rounds both the uptime and the time since a link went down to seconds. */
+const roundingMs = 2000;
 
 export const refusesWrites: Rule = {
   name: 'refuses-writes',
@@ -57,13 +59,18 @@ function killScript(master: NodeSnapshot): Advice {
 }
 
 /**
- * The master's RDB file may be older than the replicas' data. The replicas would discard their newer data when they
- * resync.
+ * The snapshot has no position until it is loaded. Only a replica that was connected until the restart is certain to have
+ * all of its data.
  */
-function whileLoading(master: NodeSnapshot, snapshot: Snapshot): Advice | string {
-  const hasAllWrites = master.config.get('appendonly') === 'yes';
-  if (!hasAllWrites && replicasByRecency(snapshot).length > 0) return recoveryAdvice(snapshot);
-  return `Wait about ${Math.max(1, toNumber(master.info.get('loading_eta_seconds')) ?? 0)} s.`;
+function whileLoading({ config, info }: NodeSnapshot, snapshot: Snapshot): Advice | string {
+  const [replica] = replicasByRecency(snapshot);
+  if (!replica || config.get('appendonly') === 'yes')
+    return `Wait about ${Math.max(1, toNumber(info.get('loading_eta_seconds')) ?? 0)} s.`;
+  const gapMs = linkDownMs(replica) - 1000 * (toNumber(info.get('uptime_in_seconds')) ?? 0);
+  const hadLink = linkDownMs(replica) >= 0;
+  if (hadLink && gapMs <= roundingMs) return recoveryAdvice(snapshot);
+  const state = hadLink ? `lost its link ${duration(gapMs)} before the master started` : 'has restarted too';
+  return `Back up both nodes now: copy the master's file, and run BGSAVE at ${formatAddress(replica.address)} and copy its file. That replica ${state}, so either may have the newer data. To keep the master's, wait. To keep the replica's, stop the master and run the doctor again.`;
 }
 
 function checkPause(master: NodeSnapshot): Finding[] {
@@ -86,20 +93,19 @@ function checkPause(master: NodeSnapshot): Finding[] {
 function checkMemory(master: NodeSnapshot): Finding[] {
   const { info } = master;
   const limit = toNumber(info.get('maxmemory')) ?? 0;
-  const used =
-    (toNumber(info.get('used_memory')) ?? 0) - (toNumber(info.get('mem_not_counted_for_evict')) ?? 0);
+  const used = usedMemory(master);
   if (limit === 0 || used < nearlyFull * limit || canEvict(master)) return [];
   const finding = problem(
     master,
     `uses ${bytes(used)} of its maxmemory of ${bytes(limit)}, and cannot evict keys (maxmemory-policy ${info.get('maxmemory_policy')})`,
     'Above the limit, it rejects every write that needs memory (OOM).',
-    'Delete keys, or raise the limit on every node with CONFIG SET maxmemory and CONFIG REWRITE. If all data is a cache, set maxmemory-policy to allkeys-lru instead.',
+    'Raise the limit on every node with CONFIG SET maxmemory and CONFIG REWRITE, lower repl-backlog-size, or delete keys. If all data is a cache, set maxmemory-policy to allkeys-lru instead.',
   );
   return [{ ...finding, severity: used > limit ? 'problem' : 'warning' }];
 }
 
 /** The `volatile-*` policies evict only keys that have a TTL. */
-function canEvict({ info }: NodeSnapshot): boolean {
+export function canEvict({ info }: NodeSnapshot): boolean {
   const policy = info.get('maxmemory_policy') ?? '';
   if (!policy.startsWith('volatile-')) return policy !== 'noeviction';
   const databases = [...info].filter(([field]) => /^db\d+$/.test(field));

@@ -1,4 +1,5 @@
 import { type Command, runAt, persist } from '../advice.ts';
+import { backupNote } from '../outage.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
@@ -30,20 +31,21 @@ const descriptions = {
 export const serverRights: Rule = {
   name: 'server-rights',
   summary: 'ACL users of sentinels and replicas that lack a permission (Redis 7.0 and later).',
-  check({ nodes, sentinels }) {
-    const missingPermissions = [...nodes, ...sentinels].flatMap((server) =>
+  check(snapshot) {
+    const missingPermissions = [...snapshot.nodes, ...snapshot.sentinels].flatMap((server) =>
       server.missingPermissions.map((denial): Denied => ({ ...denial, server })),
     );
     return [...groupBy(missingPermissions, ({ purpose, user }) => `${purpose} ${user}`).values()].flatMap(
-      describe,
+      (group) => describe(group, backupNote(snapshot)),
     );
   },
 };
 
-function describe(missingPermissions: readonly Denied[]): Finding[] {
+function describe(missingPermissions: readonly Denied[], backup: string): Finding[] {
   const [first] = missingPermissions;
   if (!first) return [];
   const { purpose, user } = first;
+  const note = purpose === 'replication' ? backup : '';
   const commands = [...new Set(missingPermissions.map(({ command }) => command))];
   const aclRules = [...new Set(missingPermissions.flatMap((denial) => denial.aclRules))];
   const servers = [...new Set(missingPermissions.map(({ server }) => server))];
@@ -54,9 +56,9 @@ function describe(missingPermissions: readonly Denied[]): Finding[] {
       why: descriptions[purpose].why,
       todo:
         aclRules.length === 0
-          ? 'The user does not exist on these servers. Create it as on the other nodes.'
+          ? `${note}The user does not exist on these servers. Create it as on the other nodes.`
           : {
-              text: 'Grant the permissions.',
+              text: `${note}Grant the permissions.`,
               commands: servers.flatMap((one) => grant(one, user, aclRules)),
               preconditions: [],
             },

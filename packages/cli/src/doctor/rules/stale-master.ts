@@ -1,7 +1,13 @@
 import { formatAddress } from '@switchmaster/core';
 import { type Advice, replicate } from '../advice.ts';
-import { count } from '../format.ts';
-import { keyCount, masterIsHealthy, masterState, sentinelsAgree, sharesReplicationId } from '../outage.ts';
+import {
+  deletionQuestion,
+  hasUnrelatedData,
+  keyCount,
+  masterIsHealthy,
+  masterState,
+  sentinelsAgree,
+} from '../outage.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { resetSentinels } from '../sentinel-reset.ts';
@@ -22,7 +28,7 @@ export const staleMaster: Rule = {
     return [
       ...(master && state === 'replica' ? [masterIsReplica(master, snapshot)] : []),
       ...aliases.map((alias) => masterAlias(alias, snapshot)),
-      ...otherMasters.map((node) => secondMaster(node, master)),
+      ...otherMasters.map((node) => secondMaster(node, snapshot)),
     ];
   },
 };
@@ -49,29 +55,26 @@ function masterAlias({ address }: NodeSnapshot, snapshot: Snapshot): Finding {
   };
 }
 
-function secondMaster(node: NodeSnapshot, master: NodeSnapshot | undefined): Finding {
+function secondMaster(node: NodeSnapshot, snapshot: Snapshot): Finding {
+  const master = masterOf(snapshot);
   const address = formatAddress(node.address);
   return {
     severity: 'problem',
     what: `${address} is a master, but the sentinels report ${master ? formatAddress(master.address) : 'another node'}.`,
     why: 'It accepts writes from clients that are still connected to it. Those writes are lost when it is demoted.',
     todo: master
-      ? demote(node, master)
+      ? demote(node, master, snapshot)
       : 'Wait until the sentinels report a master, then run the doctor again.',
     about: [address],
   };
 }
 
-/** A demoted node discards its data. That is right for an old master, but not for the master of another deployment. */
-function demote(node: NodeSnapshot, master: NodeSnapshot): Advice {
-  const keys = keyCount(node);
-  const isUnrelated = keys !== 0 && !sharesReplicationId(node, master);
-  const data = keys === undefined ? 'data' : count(keys, 'key');
+/** A demoted node discards its data. One that the sentinels do not know may have been accepting writes for a long time. */
+function demote(node: NodeSnapshot, master: NodeSnapshot, { unmonitored }: Snapshot): Advice {
+  const mustAsk = unmonitored.includes(node) ? keyCount(node) !== 0 : hasUnrelatedData(node, master);
   return {
-    text: 'After a failover, the sentinels demote it within about 10 s. If they do not, make it a replica.',
-    question: isUnrelated
-      ? `It shares no replication history with the master. Does ${formatAddress(node.address)} belong to this deployment, and may its ${data} be deleted?`
-      : undefined,
+    text: 'After a failover, the sentinels demote it within about 10 s. If they do not, back it up (run BGSAVE and copy the file), and make it a replica.',
+    question: mustAsk ? deletionQuestion(node) : undefined,
     commands: replicate([node], master),
     preconditions: [masterIsHealthy, sentinelsAgree],
   };

@@ -1,6 +1,6 @@
 import { formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
 import { replicate } from '../advice.ts';
-import { masterIsHealthy, sentinelsAgree } from '../outage.ts';
+import { deletionQuestion, hasUnrelatedData, masterIsHealthy, sentinelsAgree } from '../outage.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { isSameProcess, masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
 
@@ -23,6 +23,10 @@ function checkReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapsh
   const upstream = nodeAt(snapshot, replicates);
   // A node may have several addresses.
   if (upstream && isSameProcess(upstream, master)) return [];
+  const questions = [
+    !upstream && `Is ${formatAddress(replicates)} a different node, and not a second address of the master?`,
+    hasUnrelatedData(node, master) && deletionQuestion(node),
+  ];
   return [
     {
       severity: 'warning',
@@ -30,9 +34,7 @@ function checkReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapsh
       why: 'It receives new writes late, or not at all.',
       todo: {
         text: 'The sentinels reconfigure it within a minute. If they do not, do it by hand.',
-        question: upstream
-          ? undefined
-          : `Is ${formatAddress(replicates)} a different node, and not a second address of the master?`,
+        question: questions.filter(Boolean).join(' ') || undefined,
         commands: replicate([node], master),
         preconditions: [masterIsHealthy, sentinelsAgree],
       },
@@ -53,6 +55,7 @@ function checkUnmonitored(node: NodeSnapshot, master: NodeSnapshot, snapshot: Sn
       why: 'The sentinels do not know it, so they never promote or reconfigure it.',
       todo: {
         text: 'Make it replicate the master, unless the chain is intended (for example, for a backup replica).',
+        question: hasUnrelatedData(node, master) ? deletionQuestion(node) : undefined,
         commands: replicate([node], master),
         preconditions: [masterIsHealthy, sentinelsAgree],
       },

@@ -1,0 +1,27 @@
+import { formatAddress } from '@switchmaster/core';
+import { originalPingPeriod, pingPeriodSetting } from '../../switchover/temporary-settings.ts';
+import { persist } from '../advice.ts';
+import type { Rule } from '../rule.ts';
+
+const defaultSeconds = 10;
+
+export const pingPeriod: Rule = {
+  name: 'ping-period',
+  summary: 'A repl-ping-replica-period above repl-timeout.',
+  check: ({ nodes }) =>
+    nodes.flatMap((node) => {
+      // The rule `unfinished-switchover` reports the temporary part of the value.
+      const period = originalPingPeriod(Number(node.config.get(pingPeriodSetting) ?? 0));
+      // Any node can become a replica of this one.
+      const timeout = Math.min(...nodes.map(({ config }) => Number(config.get('repl-timeout') ?? Infinity)));
+      if (period <= timeout) return [];
+      const seconds = Math.min(defaultSeconds, Math.ceil(timeout / 2));
+      return {
+        severity: 'warning',
+        what: `${pingPeriodSetting} is ${period} at ${formatAddress(node.address)}, above the repl-timeout of ${timeout}.`,
+        why: 'While this node is the master, its replicas disconnect whenever it has nothing to send for that many seconds.',
+        todo: { text: 'Lower it.', commands: persist([node], ['CONFIG', 'SET', pingPeriodSetting, seconds]) },
+        about: [formatAddress(node.address)],
+      };
+    }),
+};
