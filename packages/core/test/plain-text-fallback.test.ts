@@ -6,6 +6,7 @@ import { nodeConnectionOptions } from '../src/adapter/index.ts';
 import {
   createResolver,
   createSentinelSet,
+  createServers,
   formatAddress,
   type Resolver,
   type ServerOptions,
@@ -134,3 +135,31 @@ it.each<[string, string, ServerOptions?]>([
   await failure(setup, message);
   expect(setup.wire).not.toContain(password);
 });
+
+it.each([undefined, false])(
+  'once any node has used TLS, no other falls back (`node.tls`: %o)',
+  async (tls) => {
+    vi.spyOn(process, 'emitWarning').mockReturnValue();
+    let wire = '';
+    const reply = (socket: Socket): void =>
+      void socket.on('data', (bytes) => {
+        wire += bytes.toString('latin1');
+        socket.write('+OK\r\n');
+      });
+    await using known = await startServer(reply, { host: '127.0.0.1' });
+    await using unknown = await startServer(reply, { host: '127.0.0.1' });
+    await using secure = await startServer(reply, { host: '127.0.0.1', tls: certificate });
+    const servers = createServers({
+      url: `rediss+sentinel://:${password}@${formatAddress(secure)}/mymaster`,
+      sentinel: { tls: { ca: certificate.ca } },
+      node: { tls },
+      connectTimeoutMs: 20_000,
+      commandTimeoutMs: 20_000,
+    });
+    for (const node of [known, secure]) (await servers.connect('node', node)).close();
+    wire = '';
+    for (const node of [known, unknown])
+      await expect(servers.connect('node', node)).rejects.toThrow('enable TLS on every node');
+    expect(wire).not.toContain(password);
+  },
+);

@@ -5,6 +5,7 @@ import type { ResolverOptions, SentinelSetOptions } from './types.ts';
 import { parseResolverOptions, parseSetOptions } from './deployment.ts';
 
 const minimal = { name: 'mymaster', sentinels: ['s1'] };
+const replied = new Set<string>();
 
 /** Accepts invalid types, as a JavaScript caller could pass them. */
 const check = (options: object): ReturnType<typeof parseResolverOptions> =>
@@ -31,7 +32,7 @@ describe('defaults', () => {
     const { source, mapAddress, ...options } = check(minimal);
     expect(options).toEqual({
       name: 'mymaster',
-      node: { credentials: {}, tls: undefined, lookup: undefined },
+      node: { credentials: {}, tls: undefined, lookup: undefined, replied },
       connectTimeoutMs: 1000,
       commandTimeoutMs: 1000,
       credentialsTimeoutMs: 5000,
@@ -54,7 +55,7 @@ describe('defaults', () => {
       kind: 'sentinel',
       nodeDefaults: {},
       addresses: [{ host: 's1', port: 26379 }],
-      server: { credentials: {}, tls: undefined, lookup: undefined },
+      server: { credentials: {}, tls: undefined, lookup: undefined, replied },
       connectTimeoutMs: 1000,
       commandTimeoutMs: 1000,
       credentialsTimeoutMs: 5000,
@@ -200,9 +201,9 @@ describe('a URL', () => {
     ['redis+sentinel://app:a:b@c/d@s1', { username: 'app', password: 'a:b@c/d' }],
   ])('%s sets the sentinel credentials and TLS', (url, credentials, tls) => {
     const shared = Object.keys(credentials).length > 0 ? { ...credentials, isShared: true } : {};
-    expect(checkSet({ sentinels: url }).server).toEqual({ credentials: shared, tls });
+    expect(checkSet({ sentinels: url }).server).toEqual({ credentials: shared, tls, replied });
     const { plainText: _, ...node } = check({ sentinels: `${url}/mymaster` }).node;
-    expect(node).toEqual({ credentials: shared, tls });
+    expect(node).toEqual({ credentials: shared, tls, replied });
   });
 
   it.each([
@@ -235,6 +236,7 @@ describe('a URL', () => {
     const sentinel = { username: 'other', password: 'better', tls: { servername: 'sentinel' } };
     const { server } = checkSet({ sentinels: 'rediss+sentinel://app:secret@s1', sentinel });
     expect(server).toEqual({
+      replied,
       credentials: { username: 'other', password: 'better' },
       tls: { servername: 'sentinel' },
     });
@@ -243,7 +245,7 @@ describe('a URL', () => {
   it('gives nodes the TLS options of the sentinels, unless they have their own', () => {
     const options = { url: 'rediss+sentinel://s1/mymaster', sentinel: { tls: { servername: 'redis' } } };
     expect(check(options).node.tls).toEqual({ servername: 'redis' });
-    expect(check({ ...options, node: { tls: true } }).node).toEqual({ credentials: {}, tls: {} });
+    expect(check({ ...options, node: { tls: true } }).node).toEqual({ credentials: {}, tls: {}, replied });
   });
 });
 
@@ -261,7 +263,7 @@ describe('server options', () => {
     ['without TLS', { tls: false }, { credentials: {}, tls: undefined }],
   ])('%s', (_, server, expected) => {
     const checked = check({ ...minimal, node: server, sentinel: server });
-    expect(checked.node).toEqual(expected);
+    expect(checked.node).toEqual({ ...expected, replied });
     expect(checked.source).toMatchObject({ server: expected });
   });
 });

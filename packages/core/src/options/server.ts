@@ -69,6 +69,7 @@ export function parseServerOptions(
     tls: parseTls(tls, option) ?? (url?.secure && url.kind === option ? {} : undefined),
     lookup,
     family: url?.family,
+    replied: new Set(),
   };
 }
 

@@ -1,10 +1,11 @@
 import type { Socket } from 'node:net';
 import { TLSSocket, type PeerCertificate } from 'node:tls';
+import { addressKey } from '../address.ts';
 import { deadline, now } from '../clock.ts';
 import { SwitchmasterError, toSentence, type SwitchmasterErrorCode } from '../errors.ts';
 import type { Query, Restriction } from '../auth/permissions.ts';
 import { currentCredentials, DynamicCredentials, type StaticCredentials } from '../auth/credentials.ts';
-import { dial, describeEndpoint, describeTlsError, type Endpoint } from './dial.ts';
+import { dial, describeEndpoint, describeTlsError, hasReplied, type Endpoint } from './dial.ts';
 import { connectWithFallback } from './plain-text-fallback.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import { commandName, isAuthError, isUnsupportedOrDenied, isNoPasswordSet, type Command } from './command.ts';
@@ -82,7 +83,10 @@ export class Connection {
   }
 
   get certificate(): PeerCertificate | undefined {
-    return this.#socket instanceof TLSSocket ? this.#socket.getPeerCertificate() : undefined;
+    if (!(this.#socket instanceof TLSSocket)) return undefined;
+    const certificate = this.#socket.getPeerCertificate(true);
+    // A root is its own issuer, which would make `JSON.stringify()` throw.
+    return certificate && Object.defineProperty(certificate, 'issuerCertificate', { enumerable: false });
   }
 
   /** Sends one command. An error reply is thrown. */
@@ -247,9 +251,10 @@ export class Connection {
 
   readonly #onData = (chunk: Buffer): void => {
     this.lastByteAt = now();
-    this.#hasReceivedData = true;
     try {
       this.#decoder.write(chunk);
+      if (!this.#hasReceivedData) this.#endpoint.replied.add(addressKey(this.#endpoint.address));
+      this.#hasReceivedData = true;
     } catch (cause) {
       const { message } = cause as Error;
       const redacted = redactDecoderError(message, this.#credentials);
@@ -266,9 +271,9 @@ export class Connection {
 
   #connectionLostError(reason: string, cause?: Error): SwitchmasterError {
     const { kind, tls } = this.#endpoint;
-    const tlsProblem = cause && describeTlsError(kind, cause);
+    const tlsProblem = cause && describeTlsError(this.#endpoint, cause);
     if (tlsProblem) return this.#error('PROTOCOL_ERROR', tlsProblem, { cause });
-    const hint = !this.#hasReceivedData && !tls ? `. If it expects TLS, set \`${kind}.tls\`` : '';
+    const hint = !tls && !hasReplied(this.#endpoint) ? `. If it expects TLS, set \`${kind}.tls\`` : '';
     const code = kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
     return this.#error(code, `disconnected: ${reason}${hint}`, { cause });
   }

@@ -1,6 +1,6 @@
 import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'node:net';
 import { connect as connectTls, TLSSocket, type ConnectionOptions } from 'node:tls';
-import { formatAddress, type NodeAddress, type ServerKind } from '../address.ts';
+import { addressKey, formatAddress, type NodeAddress, type ServerKind } from '../address.ts';
 import { deadline } from '../clock.ts';
 import { markTransient, SwitchmasterError, toSentence } from '../errors.ts';
 import { lookupHost, LookupTimeoutError } from './lookup.ts';
@@ -19,6 +19,8 @@ export interface ParsedServerOptions {
   readonly family?: 4 | 6 | undefined;
   /** Set if `tls` is only implied by the URL, so that the server may turn out to have none. */
   readonly plainText?: PlainTextFallback | undefined;
+  /** The address keys of the servers that have replied with these options. Errors do not advise changing `tls` for them. */
+  readonly replied: Set<string>;
 }
 
 /** See `plain-text-fallback.ts`. */
@@ -147,14 +149,26 @@ function serverName(...hosts: readonly string[]): { servername?: string } {
 }
 
 /** A plaintext server treats the TLS handshake as an incomplete command and never replies. */
-function timeoutMessage({ kind, tls, connectTimeoutMs }: Endpoint, socket: Socket): string {
+function timeoutMessage(endpoint: Endpoint, socket: Socket): string {
+  const { tls, connectTimeoutMs } = endpoint;
   if (!tls || socket.connecting) return `no connection within ${connectTimeoutMs} ms`;
-  return `no TLS handshake within ${connectTimeoutMs} ms. If the port does not use TLS, remove \`${kind}.tls\``;
+  const hint = hasReplied(endpoint) ? '' : `. If the port does not use TLS, ${plainPortFix(endpoint)}`;
+  return `no TLS handshake within ${connectTimeoutMs} ms${hint}`;
+}
+
+/** A reply from a node that has fallen back to plain text says nothing about its TLS. */
+export function hasReplied({ replied, address, tls, plainText }: Endpoint): boolean {
+  const key = addressKey(address);
+  return tls && plainText ? plainText.usesTls.get(key) === true : replied.has(key);
+}
+
+function plainPortFix({ kind, plainText }: Endpoint): string {
+  return plainText ? 'enable TLS on every node' : `remove \`${kind}.tls\``;
 }
 
 function dialError(endpoint: Endpoint, socket: Socket, cause: Error): SwitchmasterError {
   const { kind } = endpoint;
-  const tlsProblem = describeCertificateError(kind, socket, cause) ?? describeTlsError(kind, cause);
+  const tlsProblem = describeCertificateError(kind, socket, cause) ?? describeTlsError(endpoint, cause);
   const unreachable = kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
   const problem = tlsProblem ?? `cannot be reached: ${causeMessage(cause)}`;
   const message = toSentence(`${describeEndpoint(endpoint)} ${problem}`);
@@ -173,10 +187,10 @@ function describeCertificateError(kind: ServerKind, socket: Socket, cause: Error
 }
 
 /** Describes a TLS error; `undefined` for other errors. With TLS 1.3, a client certificate is rejected after the handshake. */
-export function describeTlsError(kind: ServerKind, cause: Error): string | undefined {
+export function describeTlsError(endpoint: Endpoint, cause: Error): string | undefined {
   const { code = '', reason = cause.message } = cause as NodeJS.ErrnoException & { readonly reason?: string };
   if (code !== 'EPROTO' && !code.startsWith('ERR_SSL')) return undefined;
   if (code.includes('_ALERT_'))
-    return `rejected the TLS handshake: ${reason}. Check \`cert\` and \`key\` in \`${kind}.tls\``;
-  return `does not use TLS on this port. Use its TLS port, or remove \`${kind}.tls\``;
+    return `rejected the TLS handshake: ${reason}. Check \`cert\` and \`key\` in \`${endpoint.kind}.tls\``;
+  return `does not use TLS on this port. Use its TLS port, or ${plainPortFix(endpoint)}`;
 }

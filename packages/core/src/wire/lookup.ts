@@ -10,7 +10,7 @@ import { enqueueLookup } from './lookup-queue.ts';
  */
 
 /** How long one connection attempt waits for DNS, in addition to `connectTimeoutMs`. */
-export const lookupTimeoutMs = 5000;
+const lookupTimeoutMs = 5000;
 
 /** A custom `lookup` function may never call back. After this time, it is called again. */
 const abandonCustomAfterMs = 30_000;

@@ -1,7 +1,7 @@
 import { addressKey } from '../address.ts';
 import { isSwitchmasterError, toSentence } from '../errors.ts';
 import type { Command } from './command.ts';
-import { describeEndpoint, type Endpoint } from './dial.ts';
+import { describeEndpoint, type Endpoint, type PlainTextFallback } from './dial.ts';
 import { ReplyError, type Reply } from './resp/reply.ts';
 
 interface ProbedConnection {
@@ -12,7 +12,8 @@ interface ProbedConnection {
 
 /**
  * Connects to a node whose TLS is only implied by a `rediss+sentinel:` URL. It gets TLS, unless it answers a `PING` in
- * plain text on the connection that will carry the password. A node that has used TLS is not probed again.
+ * plain text on the connection that will carry the password. Once any node has used TLS, none is probed again, so that a
+ * failover cannot turn TLS off.
  *
  * TLS is tried second because Redis does not reply to a handshake on a plain port, which would cost a timeout.
  */
@@ -20,12 +21,13 @@ export async function connectWithFallback<Connection extends ProbedConnection>(
   endpoint: Endpoint,
   connect: (endpoint: Endpoint) => Promise<Connection>,
 ): Promise<Connection> {
-  if (!endpoint.plainText) return await connect(endpoint);
-  const { usesTls, isExpected } = endpoint.plainText;
+  const { plainText } = endpoint;
+  if (!plainText) return await connect(endpoint);
+  const { usesTls, isExpected } = plainText;
   const key = addressKey(endpoint.address);
-  if (!usesTls.get(key)) {
+  if (mayFallBack(plainText)) {
     const plain = await connect({ ...endpoint, tls: undefined });
-    if ((await answersPing(plain, endpoint)) && !usesTls.get(key)) {
+    if ((await answersPing(plain, endpoint)) && mayFallBack(plainText)) {
       usesTls.set(key, false);
       if (!isExpected) warnOnce(endpoint);
       return plain;
@@ -37,9 +39,13 @@ export async function connectWithFallback<Connection extends ProbedConnection>(
   return secure;
 }
 
-/** Whether the last connection to this node fell back to plain text. */
+function mayFallBack({ usesTls }: PlainTextFallback): boolean {
+  return ![...usesTls.values()].includes(true);
+}
+
+/** Whether the last connection to this node fell back to plain text, and the next one still may. */
 export function hasFallenBack({ plainText, address }: Endpoint): boolean {
-  return plainText?.usesTls.get(addressKey(address)) === false;
+  return plainText?.usesTls.get(addressKey(address)) === false && mayFallBack(plainText);
 }
 
 async function answersPing(connection: ProbedConnection, endpoint: Endpoint): Promise<boolean> {
