@@ -13,13 +13,15 @@ const optionNames = {
   sentinel: { username: 'sentinelUsername', password: 'sentinelPassword' },
 } as const;
 
-/** ioredis treats an empty string, such as that of an unset variable, as no value. */
+/** ioredis ignores a falsy value, such as an empty variable, and converts any other to a string. */
 export function credentialsIn(
   options: CredentialOptions,
   server: keyof typeof optionNames = 'node',
 ): Credentials {
   const names = optionNames[server];
-  return { username: options[names.username] || undefined, password: options[names.password] || undefined };
+  const read = (name: keyof CredentialOptions): string | undefined =>
+    (options[name] || undefined)?.toString();
+  return { username: read(names.username), password: read(names.password) };
 }
 
 export function sameCredentials(a: Credentials, b: Credentials): boolean {

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import {
   isResolver,
   type Deployment,
@@ -97,13 +98,9 @@ export function createRedis(
     durable: durable && parseDurable(durable, roleOf(role)),
     readReplicas: readReplicas && { afterWriteMs: parseReadReplicas(readReplicas, roleOf(role)) },
   };
-  // A string in `tls` names an ioredis TLS profile, which the resolver cannot use. The connector then reports that
-  // `node.tls` is missing.
-  const { lease, connection } = connectionFor(
-    resolver,
-    role,
-    typeof own.tls === 'string' ? undefined : own.tls,
-  );
+  // ioredis turns TLS on for any string that is not empty. If it names a profile, `node.tls` needs that profile's CA.
+  const tls = typeof own.tls === 'string' ? Boolean(own.tls) || undefined : own.tls;
+  const { lease, connection } = connectionFor(resolver, role, tls);
   const all = {
     ...own,
     ...connection,
@@ -172,7 +169,13 @@ function bindConnector(deployment: Resolver | Deployment, tls: ServerOptions['tl
   const shared = isResolver(deployment) ? undefined : new SharedCredentials('node');
   const lease = new ResolverLease(deployment, { graceMs, node: { credentials: shared?.provider, tls } });
   const source: ResolverSource = { lease, credentials: shared ? [shared] : [] };
+  const id = randomUUID();
   class Connector extends FailoverConnector {
+    /** Nest 10 merges dynamic modules whose options serialize alike, and would see only the name of this class. */
+    static toJSON(): string {
+      return `Connector ${id}`;
+    }
+
     constructor(options: unknown) {
       super(source, options as ClientOptions);
       onClientCreated(options as object, patchClient);

@@ -67,8 +67,8 @@ export interface RedisClass {
 
 type Flag = 'autoResendUnfulfilledCommands' | 'autoResubscribe' | 'enableOfflineQueue' | 'monitor';
 
-/** The options that the patches read. `Client` is a public type, so its `options` stay assignable to any options type. */
-export function optionsOf(client: Client): Partial<Record<Flag, boolean>> {
+/** The options that the patches read, which ioredis tests for truthiness. The public type `Client` does not name them. */
+export function optionsOf(client: Client): Partial<Record<Flag, unknown>> {
   return client.options;
 }
 

@@ -8,7 +8,7 @@ import { outsideTransaction } from './reconnect/transactions.ts';
  */
 export function needsNewConnection(client: Client): boolean {
   const { condition, commandQueue } = client;
-  if (optionsOf(client).autoResubscribe !== false || condition?.protocol === 3) return false;
+  if (optionsOf(client).autoResubscribe || condition?.protocol === 3) return false;
   const listens = (event: string): boolean => getEventListeners(client as never, event).length > 0;
   if (!listens('ready') && !listens('connect')) return false;
   const isSubscribing = commandQueue.toArray().some(({ command }) => /^[ps]?subscribe$/i.test(command.name));

@@ -32,12 +32,13 @@ export function roleOf(role: unknown = 'master'): 'master' | 'replica' {
 export function streamOptionsOf(options: ClientOptions): AdapterStreamOptions {
   const role = roleOf(options.role);
   const { durable, readReplicas } = options.switchmaster ?? {};
+  const hasBlockingTimeout = typeof options.blockingTimeout === 'number' && options.blockingTimeout > 0;
   return {
     role,
     ...(role === 'master' && { durable, readReplicas }),
     prefer: options.preferredSlaves ? selectorOf(options.preferredSlaves) : undefined,
-    inFlight: options.autoResendUnfulfilledCommands === false ? 'reject' : 'resend',
-    blockingGraceMs: options.blockingTimeout ? (options.blockingTimeoutGrace ?? 100) / 2 : undefined,
+    inFlight: options.autoResendUnfulfilledCommands ? 'resend' : 'reject',
+    blockingGraceMs: hasBlockingTimeout ? (options.blockingTimeoutGrace ?? 100) / 2 : undefined,
     // ioredis selects its database by itself.
     database: 0,
     failFast: true,

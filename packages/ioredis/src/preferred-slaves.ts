@@ -33,7 +33,7 @@ function matching(
   slave: Slave | null | undefined,
   replicas: readonly ReadableReplica[],
 ): readonly ReadableReplica[] {
-  if (!slave) return [];
+  if (typeof slave?.ip !== 'string') return [];
   const address = { host: slave.ip, port: Number(slave.port) };
   return replicas.filter((replica) => sameAddress(replica, address));
 }

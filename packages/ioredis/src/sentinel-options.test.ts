@@ -66,6 +66,13 @@ describe("ioredis' options for Sentinel", () => {
     },
   );
 
+  it.each(['RedisCloudFixed', { profile: 'RedisCloudFlexible' }])(
+    'the profile %o is left to ioredis',
+    (sentinelTLS) => {
+      expect(() => resolverOptions({ ...required, sentinelTLS })).toThrow('A TLS profile is not supported');
+    },
+  );
+
   it('`tls` alone enables TLS only for a client without `sentinels`', () => {
     expect(usesTls({ tls: {} })).toBe(true);
     expect(usesTls({ ...required, tls: {} })).toBe(false);

@@ -12,14 +12,14 @@ import type { PreferredSlaves } from './preferred-slaves.ts';
 /** The Sentinel options of ioredis that say where and how to connect. */
 export interface SentinelOptions {
   readonly sentinels?: readonly SentinelEndpoint[] | null | undefined;
-  readonly name?: string | null | undefined;
+  readonly name?: string | number | null | undefined;
   readonly username?: string | null | undefined;
   readonly password?: string | null | undefined;
   readonly tls?: unknown;
-  readonly enableTLSForSentinelMode?: boolean | undefined;
+  readonly enableTLSForSentinelMode?: unknown;
   readonly sentinelUsername?: string | null | undefined;
   readonly sentinelPassword?: string | null | undefined;
-  readonly sentinelTLS?: Server['tls'] | null;
+  readonly sentinelTLS?: unknown;
   readonly natMap?: NatMap | null | undefined;
   readonly family?: number | null | undefined;
   readonly preferredSlaves?: PreferredSlaves | null | undefined;
@@ -57,25 +57,37 @@ export function resolverOptions(
     providers ? { credentials: providers[server] } : credentialsIn(options, server);
   const dns = { lookup: lookups.get(family ?? 0) };
   return {
-    name: name ?? undefined,
+    name: name ? String(name) : undefined,
     sentinels: (sentinels ?? []).map(sentinelAddress),
     sentinel: {
       ...credentials('sentinel'),
-      tls: options.sentinelTLS ?? undefined,
+      tls: tlsOf(options.sentinelTLS),
       ...dns,
     },
     node: {
       ...credentials('node'),
-      tls: (usesTls(options) ? options.tls : undefined) as Server['tls'],
+      tls: usesTls(options) ? tlsOf(options.tls) : undefined,
       ...dns,
     },
     mapAddress: natMap ? addressMapper(natMap) : undefined,
   };
 }
 
+/** Any truthy value turns TLS on. ioredis has already replaced a profile in `tls`, but not in `sentinelTLS`. */
+function tlsOf(tls: unknown): Server['tls'] {
+  if (!tls) return undefined;
+  const { profile = tls } = tls as { readonly profile?: unknown };
+  if (typeof profile === 'string' && profile.startsWith('RedisCloud'))
+    throw new SwitchmasterError(
+      'INVALID_OPTION',
+      'A TLS profile is not supported. Set `ca` in `sentinel.tls`.',
+    );
+  return typeof tls === 'object' ? tls : true;
+}
+
 /** With `sentinels` set, ioredis uses TLS for data nodes only if `enableTLSForSentinelMode` is set. */
 export function usesTls({ sentinels, tls, enableTLSForSentinelMode }: SentinelOptions): boolean {
-  return Boolean(tls) && (!sentinels || enableTLSForSentinelMode === true);
+  return Boolean(tls) && (!sentinels || Boolean(enableTLSForSentinelMode));
 }
 
 /** What to use in place of each Sentinel option. */
@@ -114,7 +126,7 @@ export function rejectSentinelOptions(
 }
 
 export function sentinelAddress({ host = '127.0.0.1', port }: SentinelEndpoint): NodeAddress {
-  return { host, port: Number(port || 26_379) };
+  return { host: host || 'localhost', port: Number(port || 26_379) };
 }
 
 function addressMapper(natMap: NatMap): (announced: NodeAddress) => NodeAddress {

@@ -74,7 +74,8 @@ export class ClientIdentity {
   #fromOptions(): Credentials {
     const { username, password } = this.options;
     const rotated = this.#rotated;
-    return { username, password: rotated && rotated.from === password ? rotated.to : password };
+    const current = rotated && rotated.from === password ? rotated.to : password;
+    return { username: username || undefined, password: current || undefined };
   }
 }
 

@@ -18,7 +18,8 @@ export class ConfigurationErrors {
   /** Records why `attempt` has no master. Returns whether the attempt continues. */
   onWaiting(reason: Error, attempt: Attempt): boolean {
     this.stopTimer();
-    if (this.#options.maxRetriesPerRequest === null || !attempt.isMisconfigured(reason)) return true;
+    if (typeof this.#options.maxRetriesPerRequest !== 'number' || !attempt.isMisconfigured(reason))
+      return true;
     const remainingMs = (this.#firstSeenAt ??= performance.now()) + configurationGraceMs - performance.now();
     if (remainingMs <= 0) attempt.fail(reason);
     else

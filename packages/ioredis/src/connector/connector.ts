@@ -106,7 +106,7 @@ export class FailoverConnector {
     const client = clientWith(this.#options);
     const authentication = this.#authentication;
     if (client && authentication.identity) restoreIdentity(client, authentication.identity);
-    if (this.#options.enableReadyCheck === false) attempt.markReady();
+    if (!this.#options.enableReadyCheck) attempt.markReady();
     reportAddress(this.#options, stream.address);
     stream.on('auth', (credentials: Credentials) => authentication.onAuth(credentials));
     stream.on(resetEvent, () => (authentication.identity = undefined));

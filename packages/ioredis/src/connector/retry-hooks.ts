@@ -24,9 +24,12 @@ const wrapReconnectOnError = createWrapper<Error, ReturnType<ReconnectOnError>>(
 
 /** Wraps both hooks in `options`, so that ioredis calls `policy`. */
 export function wrapRetryHooks(options: RetryHooks, policy: RetryPolicy): void {
+  const { retryStrategy: retry, reconnectOnError: reconnect } = options;
   policies.set(options, policy);
-  options.retryStrategy = wrapRetryStrategy(options.retryStrategy ?? neverRetry);
-  options.reconnectOnError = wrapReconnectOnError(options.reconnectOnError ?? neverReconnect);
+  options.retryStrategy = wrapRetryStrategy(typeof retry === 'function' ? retry : neverRetry);
+  options.reconnectOnError = wrapReconnectOnError(
+    typeof reconnect === 'function' ? reconnect : neverReconnect,
+  );
 }
 
 function neverRetry(): void {}

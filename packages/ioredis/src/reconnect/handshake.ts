@@ -41,7 +41,7 @@ export function heldSubscriptions(client: Client): Command[] {
 /** Whether a handshake is running, and the library would not queue commands by itself. Only ioredis 6 has `handshake`. */
 function sendsDuringHandshake(client: Client): boolean {
   const { status, condition } = client;
-  const hasQueue = optionsOf(client).enableOfflineQueue !== false;
+  const hasQueue = Boolean(optionsOf(client).enableOfflineQueue);
   return status === 'connect' && hasQueue && !!condition && !('handshake' in condition);
 }
 

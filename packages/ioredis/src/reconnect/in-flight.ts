@@ -39,7 +39,7 @@ export function settleInFlight(client: Client): void {
   for (const { command } of sentPart(queue.toArray(), unsent)) markPossiblyRun(command);
   limitResends(client);
   rejectServerControls(client);
-  if (options.autoResendUnfulfilledCommands !== false) return;
+  if (options.autoResendUnfulfilledCommands) return;
   const kept: QueuedCommand[] = [];
   for (let item = queue.shift(); item; item = queue.shift()) {
     const { command, select } = item;
@@ -48,7 +48,7 @@ export function settleInFlight(client: Client): void {
       kept.push({ command, select });
     else command.reject(inDoubtError(command.name));
   }
-  if (options.enableOfflineQueue !== false) queueFirst(client, kept);
+  if (options.enableOfflineQueue) queueFirst(client, kept);
   else for (const { command } of kept) client.sendCommand(command);
 }
 

@@ -6,7 +6,13 @@ import { clientClosedError, respOf, type Library } from '../library.ts';
 import { Connections, type NodeType } from './connections.ts';
 import type { LeaseKind } from './lease-pool.ts';
 import type { NodeConnection } from './node-connection.ts';
-import { optionNames, parseSentinelOptions, type SentinelConfig, type SentinelOptions } from './options.ts';
+import {
+  optionNames,
+  parseSentinelOptions,
+  withoutIgnoredOptions,
+  type SentinelConfig,
+  type SentinelOptions,
+} from './options.ts';
 
 /** The node-redis sentinel object that owns a backend and emits its events. */
 export interface BackendOwner extends EventEmitter {
@@ -44,7 +50,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
   constructor(library: Library, options: SentinelOptions, owner: BackendOwner, isClient: boolean) {
     this.#isClient = isClient;
     this.#library = library;
-    this.#config = parseSentinelOptions(options);
+    this.#config = parseSentinelOptions(isClient ? options : withoutIgnoredOptions(options));
     this.#lease = new ResolverLease(this.#config.resolver);
     this.#owner = owner;
     this.keyPrefix = this.#config.keyPrefix;

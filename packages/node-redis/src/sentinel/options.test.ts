@@ -54,3 +54,21 @@ test('rejects a URL and names the alternative', () => {
     '`username`, `password` and `socket.tls`',
   );
 });
+
+test.each([
+  ['3', 4000],
+  [null, 17_000],
+  [false, 1000],
+  [-1, 1000],
+  [Infinity, 2 ** 31 - 1],
+  ['many', 2 ** 31 - 1],
+])('maxCommandRediscovers: %o waits %i ms for a master', (maxCommandRediscovers, expected) => {
+  expect(parse({ maxCommandRediscovers }).masterTimeoutMs).toBe(expected);
+});
+
+test('accepts strings as pool sizes', () => {
+  expect(parse({ masterPoolSize: '2', replicaPoolSize: '0' })).toMatchObject({
+    masterPoolSize: 2,
+    replicaPoolSize: 0,
+  });
+});

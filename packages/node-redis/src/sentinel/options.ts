@@ -8,9 +8,9 @@ export interface SentinelOptions {
   readonly nodeClientOptions?: ServerClientOptions | undefined;
   readonly sentinelClientOptions?: ServerClientOptions | undefined;
   readonly nodeAddressMap?: NodeAddressMap | undefined;
-  readonly masterPoolSize?: number | undefined;
-  readonly replicaPoolSize?: number | undefined;
-  readonly maxCommandRediscovers?: number | undefined;
+  readonly masterPoolSize?: number | string | undefined;
+  readonly replicaPoolSize?: number | string | undefined;
+  readonly maxCommandRediscovers?: number | string | undefined;
   readonly passthroughClientErrorEvents?: boolean | undefined;
   readonly reserveClient?: boolean | undefined;
   readonly scanInterval?: number | undefined;
@@ -22,7 +22,7 @@ type ServerOptions = NonNullable<ResolverOptions['node']>;
 
 interface ServerClientOptions extends CredentialOptions {
   readonly url?: string | undefined;
-  readonly socket?: object | undefined;
+  readonly socket?: (object & { readonly tls?: unknown }) | undefined;
 }
 
 export interface SentinelConfig {
@@ -81,8 +81,42 @@ export function liftClientOptions(options: SentinelOptions): SentinelOptions {
   return { ...options, ...Object.fromEntries(lifted) };
 }
 
+const hookOptions = new Set([
+  ...topLevelOptions,
+  'name',
+  'clientSideCache',
+  'unstableResp3',
+  'durable',
+  'readReplicas',
+]);
+
+/**
+ * For the preload hook. node-redis ignores a client's options, such as `database`, at the top level, and any `socket.tls`
+ * but `true`, such as the string 'false'.
+ */
+export function withoutIgnoredOptions(options: SentinelOptions): SentinelOptions {
+  const withStrictTls = (client: ServerClientOptions | undefined): typeof client => {
+    const { tls, ...socket } = client?.socket ?? {};
+    return tls && tls !== true ? { ...client, socket } : client;
+  };
+  return {
+    ...pick(
+      options,
+      (name, value) => value !== undefined && (hookOptions.has(name) || isSentinelOnlyOption(name)),
+    ),
+    nodeClientOptions: withStrictTls(options.nodeClientOptions),
+    sentinelClientOptions: withStrictTls(options.sentinelClientOptions),
+  } as SentinelOptions;
+}
+
 /** node-redis retries discovery once a second. */
 export const discoveryIntervalMs = 1000;
+
+/** node-redis never gives up with `Infinity` or `NaN`, but a timer accepts only 31 bits. */
+function masterTimeoutOf({ maxCommandRediscovers }: SentinelOptions): number {
+  const attempts = Math.max(0, Number(maxCommandRediscovers ?? 16)) + 1;
+  return Math.min(attempts * discoveryIntervalMs || Infinity, 2 ** 31 - 1);
+}
 
 /** Socket options that are passed on to the clients. */
 const keptSocketOptions = new Set(['connectTimeout', 'socketTimeout', 'keepAlive', 'noDelay']);
@@ -106,10 +140,12 @@ const ignoredSocketOptions = new Set([
  * @throws SwitchmasterError `INVALID_OPTION` for an option that cannot be translated.
  */
 export function parseSentinelOptions(options: SentinelOptions): SentinelConfig {
-  const { nodeClientOptions = {}, sentinelClientOptions = {}, nodeAddressMap, keyPrefix } = options;
+  const { nodeAddressMap, keyPrefix } = options;
+  const nodeClientOptions = options.nodeClientOptions ?? {};
+  const sentinelClientOptions = options.sentinelClientOptions ?? {};
   const { credentialsProvider: provider } = nodeClientOptions;
   const identity = new ClientIdentity(nodeClientOptions);
-  const masterTimeoutMs = ((options.maxCommandRediscovers ?? 16) + 1) * discoveryIntervalMs;
+  const masterTimeoutMs = masterTimeoutOf(options);
   return {
     identity,
     resolver: {
@@ -137,8 +173,8 @@ export function parseSentinelOptions(options: SentinelOptions): SentinelConfig {
       repeat: true,
       masterTimeoutMs,
     },
-    masterPoolSize: options.masterPoolSize ?? 1,
-    replicaPoolSize: options.replicaPoolSize ?? 0,
+    masterPoolSize: Number(options.masterPoolSize ?? 1),
+    replicaPoolSize: Number(options.replicaPoolSize ?? 0),
     masterTimeoutMs,
     emitsClientErrors: options.passthroughClientErrorEvents,
     keyPrefix,
@@ -173,6 +209,9 @@ function toMapAddress(map: NodeAddressMap): (announced: NodeAddress) => NodeAddr
   };
 }
 
-function pick(options: object = {}, isWanted: (name: string) => boolean): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(options).filter(([name]) => isWanted(name)));
+function pick(
+  options: object | undefined,
+  isWanted: (name: string, value: unknown) => boolean,
+): Record<string, unknown> {
+  return Object.fromEntries(Object.entries(options ?? {}).filter(([name, value]) => isWanted(name, value)));
 }
