@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises';
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
@@ -10,6 +11,7 @@ import {
   fullPoll,
   keepPollClockRecent,
   lastPoll,
+  markYield,
   notePollAfter,
   polledThrough,
   refreshPollClock,
@@ -43,6 +45,17 @@ test('a poll that is known to have begun counts from the next check phase, and a
   expect(polledThrough()).toBeLessThan(start);
   await advance();
   expect([polledThrough(), lastPoll().at]).toEqual([start, start]);
+});
+
+test.each([
+  ['in an earlier iteration counts from the next check phase', () => new Promise(setImmediate), true],
+  ['in the poll phase proves no poll', () => stat('.'), false],
+])('the end of a slow callback %s', async (_, enterPhase, counts) => {
+  await fullPoll();
+  await enterPhase();
+  const { at } = markYield(now() - 60);
+  await advance();
+  expect(polledThrough() >= at).toBe(counts);
 });
 
 test('fullPoll() covers everything up to its call', async () => {

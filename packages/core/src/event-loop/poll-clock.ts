@@ -23,6 +23,8 @@ export const recentMs = 10;
 let processed: PollMark = { at: -Infinity, idleMs: 0 };
 /** A moment that is known to be earlier than the I/O poll that precedes the next check phase. */
 let beforePoll = processed;
+/** The end of the last slow callback that wrote commands, and the iteration of the event loop in which it ran. */
+let slowCallback: { readonly end: PollMark; readonly iteration: number } | undefined;
 let scheduled: NodeJS.Immediate | undefined;
 let refreshUntil = -Infinity;
 const waiters = new Set<() => void>();
@@ -53,6 +55,22 @@ export function busyMsSincePoll(): number {
  */
 export function notePollAfter(mark: PollMark): void {
   if (isNode && mark.at > beforePoll.at) beforePoll = mark;
+}
+
+/**
+ * Marks the end of a callback that wrote commands at `sentAt`. Their replies prove no poll if they are read behind an
+ * earlier reply, so a slow callback is also remembered: the poll of any later iteration starts after it.
+ */
+export function markYield(sentAt: number): PollMark {
+  const end = markNow();
+  if (isNode && end.at - sentAt > recentMs) slowCallback = { end, iteration: currentIteration() };
+  return end;
+}
+
+/** Always 0 if the runtime does not count its iterations. */
+function currentIteration(): number {
+  const timing: Partial<typeof performance.nodeTiming> = performance.nodeTiming;
+  return timing.uvMetricsInfo?.loopCount ?? 0;
 }
 
 /** Advances {@link polledThrough} in the next check phase, and then calls `callback`. */
@@ -95,6 +113,8 @@ function refresh(): void {
 
 function advance(): void {
   scheduled = undefined;
+  if (slowCallback && slowCallback.iteration < currentIteration()) notePollAfter(slowCallback.end);
+  slowCallback = undefined;
   processed = beforePoll;
   beforePoll = markNow();
   try {

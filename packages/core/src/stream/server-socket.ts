@@ -8,7 +8,7 @@ import type { Event } from '../engine/events.ts';
 import type { Batch } from '../engine/exchange.ts';
 import { receivesPushes } from '../engine/session/session.ts';
 import type { SwitchmasterError } from '../errors.ts';
-import { keepPollClockRecent, markNow, notePollAfter } from '../event-loop/poll-clock.ts';
+import { keepPollClockRecent, markYield, notePollAfter } from '../event-loop/poll-clock.ts';
 import { runIdOf } from '../nodes/run-id.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/reporting/follower.ts';
@@ -87,7 +87,7 @@ export class ServerSocket implements ConnectionOwner {
     if (chunks.length > 1) socket.cork();
     for (const chunk of chunks) socket.write(chunk);
     if (chunks.length > 1) socket.uncork();
-    nextTick(() => (batch.yielded = markNow()));
+    nextTick(() => (batch.yielded = markYield(batch.sentAt)));
   }
 
   suspect(error: Error | undefined): void {
