@@ -15,7 +15,7 @@ import type {
 import type { NodeConnectionOptions } from './options/server.ts';
 import type { ConnectionTimeouts, NodesOrUrl, ResolverOptions, WithNodesOrUrl } from './options/types.ts';
 import { applyDueHolds } from './event-loop/due-holds.ts';
-import { registerDeferredWriter } from './event-loop/event-loop-lag.ts';
+import { registerDeferredWriter } from './compat/deferred-writers.ts';
 import type { DeferredWriter } from './event-loop/shared-lag.ts';
 import type { Resolver } from './resolver/types.ts';
 import type { HeldCommands } from './topology/reporting/follower.ts';

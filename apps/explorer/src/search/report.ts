@@ -1,7 +1,7 @@
 import type { Schedule } from '../programs/scenario.ts';
 import type { Explorer, Result } from './explorer.ts';
 
-export function replayCommand({ client, program, options, faults, gaps }: Schedule): string {
+function replayCommand({ client, program, options, faults, gaps }: Schedule): string {
   return `pnpm explore --replay '${JSON.stringify({ client, program, faults, gaps, options })}'`;
 }
 

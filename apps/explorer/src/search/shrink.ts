@@ -16,7 +16,7 @@ export async function shrink(explorer: Explorer, finding: Result): Promise<Resul
   return finding;
 }
 
-export function smallerThan(scenario: Scenario): Scenario[] {
+function smallerThan(scenario: Scenario): Scenario[] {
   const { faults } = scenario;
   return [
     ...faults.map((_, at) => withoutFault(scenario, at)),

@@ -1,12 +1,12 @@
 import { stat } from 'node:fs';
 import { expect, test } from 'vitest';
 import { now } from '../clock.ts';
+import { registerDeferredWriter } from '../compat/deferred-writers.ts';
 import { scheduleHold } from './due-holds.ts';
 import {
   afterNextPoll,
   expectPromotion,
   isLagging,
-  registerDeferredWriter,
   mustWait,
   needsTimedRead,
   msSinceLastPoll,

@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { after, now, wait } from '../clock.ts';
+import { checkDeferredWriters } from '../compat/deferred-writers.ts';
 import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
 import { applyDueHolds } from './due-holds.ts';
 import {
@@ -13,7 +14,7 @@ import {
   recentMs,
   refreshPollClock,
 } from './poll-clock.ts';
-import { publishPoll, sharedLag, sharedPause, type DeferredWriter } from './shared-lag.ts';
+import { publishPoll, sharedLag, sharedPause } from './shared-lag.ts';
 import { noteTimer, sampleStalls, stopSamplingStalls } from './stalls.ts';
 
 /*
@@ -62,7 +63,7 @@ function sample(): void {
   followPollClock(sample);
   applyDueHolds();
   if (needsTimedRead(msSinceLastPoll(), isPromotionExpected())) after(1, () => notePollAfter(markNow()));
-  if (isPublishing && sharedLag.late !== 'wait') checkDeferredWriters();
+  if (isPublishing) checkDeferredWriters(mustWait, afterNextPoll);
 }
 
 /** Sampling on every iteration would add 17% to an unpipelined command. */
@@ -82,11 +83,6 @@ function pause(): void {
   if (monitor === 'publishing') sharedPause.end = endPause;
 }
 
-function resumeSampling(): void {
-  endPause?.();
-  sharedPause.end?.();
-}
-
 /**
  * Whether to note the next I/O poll from a timer. Without the timer, the lag is overestimated by up to two iterations,
  * and clients may wait needlessly. The timer is used only for slow iterations, because it can make Node.js run the
@@ -99,7 +95,8 @@ export function needsTimedRead(iterationMs: number, mayPromote: boolean): boolea
 /** To be called at each event of a failover whose promotion is still to come. */
 export function expectPromotion(): void {
   sharedLag.alertUntil = performance.now() + maxTimeToPromotionMs;
-  resumeSampling();
+  endPause?.();
+  sharedPause.end?.();
   refreshPollClock(maxTimeToPromotionMs);
 }
 
@@ -146,27 +143,5 @@ export function afterNextPoll(run: () => void, retries: number = 1): void {
     applyDueHolds();
     if (isLagging() && (retries > 0 || isPromotionExpected())) afterNextPoll(run, retries - 1);
     else run();
-  });
-}
-
-/** Pauses `writer` after each event-loop stall, until the returned function is called. Only for the deprecated API. */
-export function registerDeferredWriter(writer: DeferredWriter): () => void {
-  sharedLag.lateWriters.add(writer);
-  resumeSampling();
-  return () => void sharedLag.lateWriters.delete(writer);
-}
-
-/** Serves only the deprecated API and older copies of this package. */
-function checkDeferredWriters(): void {
-  const paused =
-    sharedLag.lateWriters.size > 0 && mustWait(sharedLag.late === 'excused')
-      ? [...sharedLag.lateWriters]
-      : [];
-  sharedLag.late = paused.length > 0 ? 'wait' : 'write';
-  if (paused.length === 0) return;
-  for (const writer of paused) writer.pause();
-  afterNextPoll(() => {
-    sharedLag.late = 'excused';
-    for (const writer of paused) writer.resume();
   });
 }

@@ -24,6 +24,11 @@ export function factsOf(resolver: Resolver): ResolverFacts {
   return facts;
 }
 
+/** `Infinity` unless traffic is held for a promotion. `-Infinity` keeps the resolver from recording an acknowledgement. */
+function earliestPromotion(resolver: Resolver): number {
+  return safeUntilOf(resolver, -Infinity);
+}
+
 function createFacts(resolver: Resolver): ResolverFacts {
   let moves: Moves = {
     total: 0,
@@ -49,6 +54,8 @@ function createFacts(resolver: Resolver): ResolverFacts {
       moves = { ...moves, lossy: moves.lossy + 1, keptThrough: keptThrough(event) };
     movedAt = event.phases.movedAt ?? -Infinity;
   });
+  // The old master has survived if it replied after the promotion. If the move could not tell, the first measured loss
+  // decides: 0 bytes mean that it has no write that the new master lacks.
   resolver.on('loss', ({ bytes }) => {
     if (bytes !== undefined) moves = { ...moves, hasSurvived: moves.hasSurvived ?? bytes === 0 };
   });
@@ -57,7 +64,7 @@ function createFacts(resolver: Resolver): ResolverFacts {
     polledThrough,
     isPromotionExpected,
     msSinceLastPoll,
-    awaitsPromotion: () => safeUntilOf(resolver, -Infinity) !== Infinity,
+    awaitsPromotion: () => earliestPromotion(resolver) !== Infinity,
     confirmUntil: () => confirmUntilOf(resolver),
     allowsReads: () => allowsReads(resolver),
     lastStallAt(at) {

@@ -12,7 +12,7 @@ import type { Resolver } from '../resolver/types.ts';
 import type { Credentials } from '../auth/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
 import { Driver } from './driver.ts';
-import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
+import { parseStreamOptions, type AdapterStreamOptions, type FailoverStreamOptions } from './options.ts';
 import { SocketLike, unfinished } from './socket-like.ts';
 import type { FailoverStream } from './types.ts';
 import { warnOfWait } from './wait-warning.ts';
@@ -20,8 +20,9 @@ import { WriteBuffer } from './write-buffer.ts';
 import { WriteCallbacks, type Callback, type WriteProgress } from './write-callbacks.ts';
 
 /**
- * Opens a stream that behaves like a connection to one Redis server, and stays open through a failover. It holds commands
- * during the promotion, restores the session on the new master, and acknowledges no write that the new master may lack.
+ * Opens a stream that behaves like a connection to one Redis server, and stays open through a planned failover. It holds
+ * commands during the promotion, and restores the session on the new master. While replication keeps up, such a failover
+ * loses no acknowledged write. After a crash the stream closes, unless `reconnect` is set.
  *
  * @throws SwitchmasterError `INVALID_OPTION`.
  *
@@ -30,6 +31,9 @@ import { WriteCallbacks, type Callback, type WriteProgress } from './write-callb
  * stream.on('data', (reply) => console.log(String(reply))); // +OK
  * stream.write('SET greeting hello\r\n');
  */
+export function createFailoverStream(resolver: Resolver, options?: FailoverStreamOptions): FailoverStream;
+/** Opens a failover stream for an adapter of a client library, which has further options. */
+export function createFailoverStream(resolver: Resolver, options?: AdapterStreamOptions): FailoverStream;
 export function createFailoverStream(resolver: Resolver, options: AdapterStreamOptions = {}): FailoverStream {
   return new EngineStream(resolver, options);
 }

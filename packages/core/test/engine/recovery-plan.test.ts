@@ -41,8 +41,8 @@ const promoted = { promotedAt: { id: 'a', offset: 100 } };
 /** `in-doubt` stands for an action that depends on the retry policy. */
 function plan(exchanges: readonly Exchange[], evidence: Partial<Evidence>): string {
   const outcomes = outcomesOf(exchanges, { ...crash, ...evidence });
-  const resending = actionsFor(exchanges, outcomes, () => true);
-  const rejecting = actionsFor(exchanges, outcomes, () => false);
+  const resending = actionsFor(outcomes, () => true).map(({ action }) => action);
+  const rejecting = actionsFor(outcomes, () => false).map(({ action }) => action);
   return rejecting
     .map((action, at) =>
       action === resending[at] ? action : action === 'reject' ? 'in-doubt' : `${action}/${resending[at]}`,

@@ -28,6 +28,15 @@ export type Outcome = 'not-run' | 'too-late' | 'may-have-run' | 'has-run';
 /** `deliver`: the client gets the server's reply. `reject`: it gets an `IN_DOUBT` error. */
 export type Action = 'deliver' | 'resend' | 'reject';
 
+export interface Assessed {
+  readonly exchange: Exchange;
+  readonly outcome: Outcome;
+}
+
+export interface Planned extends Assessed {
+  readonly action: Action;
+}
+
 export interface Evidence {
   /** Whether no replica can have been promoted before the reply was read, and it does not wait for their confirmation. */
   isSafe(exchange: Exchange): boolean;
@@ -40,7 +49,7 @@ export interface Evidence {
 }
 
 /** Returns the outcome of each exchange whose reply the client has not yet received. */
-export function outcomesOf(exchanges: readonly Exchange[], evidence: Evidence): Outcome[] {
+export function outcomesOf(exchanges: readonly Exchange[], evidence: Evidence): Assessed[] {
   // Replication preserves order, so the offsets of one command also apply to those before or after it.
   const lastReplicated = Math.max(
     exchanges.findLastIndex((exchange) => wasReplicated(exchange, evidence)),
@@ -55,7 +64,7 @@ export function outcomesOf(exchanges: readonly Exchange[], evidence: Evidence): 
     exchanges,
     (exchange, at) => at > lastPlainWrite && isDemotion(errorOf(exchange) ?? ''),
   );
-  return exchanges.map((exchange, at): Outcome => {
+  const outcomeOf = (exchange: Exchange, at: number): Outcome => {
     const { reply, sent } = exchange;
     if (evidence.isRefused(exchange)) return 'not-run';
     if (!hasSideEffect(exchange))
@@ -67,45 +76,40 @@ export function outcomesOf(exchanges: readonly Exchange[], evidence: Evidence): 
     if (!reply?.isComplete) return !reply && evidence.wasSilent ? 'not-run' : 'may-have-run';
     const isKept = sent.command.effect !== 'write' || evidence.isSafe(exchange) || at <= lastReplicated;
     return isKept ? 'has-run' : 'may-have-run';
-  });
+  };
+  return exchanges.map((exchange, at) => ({ exchange, outcome: outcomeOf(exchange, at) }));
 }
 
 /** `mayRepeat` is the client's retry policy: whether it accepts that a command runs twice. */
 export function actionsFor(
-  exchanges: readonly Exchange[],
-  outcomes: readonly Outcome[],
+  assessed: readonly Assessed[],
   mayRepeat: (exchange: Exchange) => boolean,
-): Action[] {
-  const actions = exchanges.map((exchange, at) => actionFor(exchange, outcomes[at], mayRepeat));
-  const lastChange = lastKeptWrite(exchanges, actions);
-  const firstUnsettled = firstIndex(outcomes, (outcome) => outcome !== 'has-run');
+): Planned[] {
+  const planned = assessed.map((one) => ({ ...one, action: actionFor(one, mayRepeat) }));
+  const lastChange = lastKeptWrite(planned);
+  const firstUnsettled = firstIndex(assessed, ({ outcome }) => outcome !== 'has-run');
   const firstUnproven = firstIndex(
-    exchanges,
-    (exchange, at) =>
-      (outcomes[at] === 'may-have-run' || outcomes[at] === 'too-late') && mayHaveWritten(exchange),
+    assessed,
+    ({ exchange, outcome }) =>
+      (outcome === 'may-have-run' || outcome === 'too-late') && mayHaveWritten(exchange),
   );
-  return exchanges.map((exchange, at) => {
-    const action = actions[at] ?? 'reject';
-    if (outcomes[at] === 'may-have-run' || (outcomes[at] === 'has-run' && hasSideEffect(exchange)))
-      return action;
+  const actionInOrder = ({ exchange, outcome, action }: Planned, at: number): Action => {
+    if (outcome === 'may-have-run' || (outcome === 'has-run' && hasSideEffect(exchange))) return action;
     // A resend would come after a later write that stays in effect, and give an answer that no server could have given.
     if (at < lastChange && dependsOnData(exchange))
       return exchange.reply?.isComplete && at < firstUnproven ? 'deliver' : 'reject';
     // The reply may depend on an earlier command that the next server does not have.
     return at > firstUnsettled ? 'resend' : action;
-  });
+  };
+  return planned.map((one, at) => ({ ...one, action: actionInOrder(one, at) }));
 }
 
 /** The position of the last write that has run, or may have run, and is not resent. */
-export function lastKeptWrite(exchanges: readonly Exchange[], actions: readonly Action[]): number {
-  return exchanges.findLastIndex((exchange, at) => actions[at] !== 'resend' && mayHaveWritten(exchange));
+export function lastKeptWrite(planned: readonly Planned[]): number {
+  return planned.findLastIndex(({ exchange, action }) => action !== 'resend' && mayHaveWritten(exchange));
 }
 
-function actionFor(
-  exchange: Exchange,
-  outcome: Outcome | undefined,
-  mayRepeat: (exchange: Exchange) => boolean,
-): Action {
+function actionFor({ exchange, outcome }: Assessed, mayRepeat: (exchange: Exchange) => boolean): Action {
   if (outcome !== 'may-have-run') return outcome === 'has-run' ? 'deliver' : 'resend';
   const { sent, session, durable, reply } = exchange;
   // The WATCH is lost with the connection, so a resent EXEC would return null although the first one may have run.

@@ -1,18 +1,14 @@
 import type { PromotedNode } from '../events.ts';
-import type { Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import type { Request } from '../protocol/request.ts';
 import { changedReply, deliver, rejectRequest } from '../receiving/deliver.ts';
 import { refusalsOf } from '../receiving/refusals.ts';
 import type { Engine } from '../state.ts';
-import { lastKeptWrite, type Action, type Outcome } from './plan.ts';
+import { lastKeptWrite, type Planned } from './plan.ts';
 import { exceedsLosses } from './resend-limits.ts';
 
 /** What happens to one command of a connection that has ended. */
-export interface Decision {
-  readonly exchange: Exchange;
-  readonly outcome: Outcome;
-  readonly action: Action;
+export interface Decision extends Planned {
   readonly losses: number;
 }
 
@@ -29,10 +25,7 @@ export function deliverOrRequeue(
   { reason, promoted }: RequeueOptions,
 ): void {
   const requeued: Request[] = [];
-  const lastWrite = lastKeptWrite(
-    decisions.map(({ exchange }) => exchange),
-    decisions.map(({ action }) => action),
-  );
+  const lastWrite = lastKeptWrite(decisions);
   // A late write shows that the next server descends from this one, so it also lacks what this one lacked.
   const isSuccessor = decisions.some(({ outcome }) => outcome === 'too-late');
   const starts = blockingStarts(decisions, engine.unblockedAt);

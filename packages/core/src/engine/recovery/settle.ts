@@ -9,7 +9,7 @@ import { checkReply } from '../receiving/check-reply.ts';
 import { deliver } from '../receiving/deliver.ts';
 import { willResend } from '../receiving/refusals.ts';
 import { replicaConnection, type Engine } from '../state.ts';
-import { actionsFor, outcomesOf, type Evidence } from './plan.ts';
+import { actionsFor, outcomesOf, type Assessed, type Evidence } from './plan.ts';
 import { deliverOrRequeue, inDoubtReply, type RequeueOptions } from './requeue.ts';
 import { exceedsLosses, lossesOf, mayRepeat } from './resend-limits.ts';
 import { hideRefusalsBeforeExec, withoutUnconfirmedTransactions } from './transactions.ts';
@@ -24,7 +24,7 @@ interface SettleOptions extends Findings, RequeueOptions {
 }
 
 export function hasUnknownOutcome(engine: Engine, main: Connection, findings: Findings): boolean {
-  return outcomesOf(unsettled(main), evidenceOf(engine, main, findings)).includes('may-have-run');
+  return outcomesOf(unsettled(main), evidenceOf(engine, main, findings)).some(isInDoubt);
 }
 
 /**
@@ -102,27 +102,28 @@ function settleAll(
   if (messages.some(({ isStreaming }) => isStreaming) || main?.reader.predict().mode === 'passthrough')
     return false;
   const exchanges = [...unsettled(main), ...unsettled(replica)].toSorted((a, b) => a.sequence - b.sequence);
-  const outcomes = outcomesOf(exchanges, evidenceOf(engine, main, options));
-  const losses = exchanges.map((exchange) => lossesOf(exchange, main, engine.now));
-  const exhausted = exchanges.filter((_, at) => outcomes[at] === 'not-run' && exceedsLosses(losses[at] ?? 0));
-  const isUnsafe =
-    engine.session.isStrict && (outcomes.includes('may-have-run') || exchanges.some(readsEndOfStream));
+  const assessed = outcomesOf(exchanges, evidenceOf(engine, main, options));
+  const isExhausted = ({ exchange, outcome }: Assessed): boolean =>
+    outcome === 'not-run' && exceedsLosses(lossesOf(exchange, main, engine.now));
+  const isUnsafe = engine.session.isStrict && (assessed.some(isInDoubt) || exchanges.some(readsEndOfStream));
   // Without a command such as SELECT, the later ones would have another meaning.
-  const continues = options.mayContinue && !isUnsafe && exhausted.every(keepsSession);
+  const continues = options.mayContinue && !isUnsafe && assessed.filter(isExhausted).every(keepsSession);
   // After a timeout, the server that has replied may stay the master, so a resend would run twice.
   const isResent = ({ request, reply }: Exchange): boolean =>
     !(options.hasTimedOut && continues && reply?.isComplete) && mayRepeat(engine, request, continues);
-  const actions = actionsFor(exchanges, outcomes, isResent);
-  const decisions = exchanges.map((exchange, at) => ({
-    exchange,
-    outcome: outcomes[at] ?? 'may-have-run',
-    action: continues && exhausted.includes(exchange) ? 'reject' : (actions[at] ?? 'reject'),
-    losses: losses[at] ?? 0,
+  const decisions = actionsFor(assessed, isResent).map((planned) => ({
+    ...planned,
+    action: continues && isExhausted(planned) ? 'reject' : planned.action,
+    losses: lossesOf(planned.exchange, main, engine.now),
   }));
   if (main) deliverPushes(engine, main);
   deliverOrRequeue(engine, decisions, options);
   engine.answered += exchanges.length;
   return continues;
+}
+
+function isInDoubt({ outcome }: Assessed): boolean {
+  return outcome === 'may-have-run';
 }
 
 function unsettled(connection: Connection | undefined): Exchange[] {
@@ -168,7 +169,8 @@ function deliverPushes(engine: Engine, { reader }: Connection): void {
   }
 }
 
-function keepsSession({ sent: { command } }: Exchange): boolean {
+function keepsSession({ exchange }: Assessed): boolean {
+  const { command } = exchange.sent;
   return command.kind === 'data' || command.kind === 'scan' || command.kind === 'script';
 }
 

@@ -108,7 +108,10 @@ export class RequestQueue {
   #beginRequest(): Request | undefined {
     const result = (this.#isInvalid ? invalidRequest : parseRequest)(this.#source, this.#at);
     if (!result) return undefined;
-    if ('command' in result) return ((this.#at = result.to), result);
+    if ('command' in result) {
+      this.#at = result.to;
+      return result;
+    }
     this.#partial = new PartialRequest();
     this.#at = this.#partial.add(this.#source, this.#at, result);
     return undefined;

@@ -17,7 +17,7 @@ export function recordScript(scripts: Scripts, use: ScriptUse): boolean {
   return script !== undefined || ranOn === undefined || !isEvalSha(request);
 }
 
-export function isEvalSha({ command }: Request): boolean {
+function isEvalSha({ command }: Request): boolean {
   return command.name.startsWith('evalsha');
 }
 
