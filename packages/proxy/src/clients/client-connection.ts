@@ -5,6 +5,7 @@ import {
   type FailoverStream,
   type Resolver,
 } from '@switchmaster/core';
+import { debug } from '@switchmaster/core/internal';
 import type { ProxySettings } from '../options.ts';
 import type { ProxyStats } from '../stats.ts';
 import type { DialQueue } from './dial-queue.ts';
@@ -166,6 +167,7 @@ export class ClientConnection {
 
   #refuse(reason: string): void {
     if (!this.#socket.writable) return;
+    debug?.(`proxy: close a client: ${reason}`);
     if (!this.#mayReplyWithError) return this.#disconnect();
     this.#context.stats.refused++;
     closeClient(this.#socket, `switchmaster: ${reason}`);

@@ -1,8 +1,10 @@
+import { debug } from '../../debug.ts';
 import { isOnAllReplicas, isUnconfirmed, requestConfirmation } from '../confirming.ts';
 import type { Connection } from '../connection.ts';
 import { appliedRequest, errorOf, type Exchange, type Reply } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import type { Request } from '../protocol/request.ts';
+import { describeAction } from '../recovery/log.ts';
 import { calledScript, recordScript } from '../session/script-use.ts';
 import { nextSession } from '../session/session.ts';
 import { userOf } from '../session/settings.ts';
@@ -63,6 +65,7 @@ export function changedReply(engine: Engine, exchange: Exchange, reply: Reply): 
   const inPlaceOfError = reply.header.type === 'error' ? exchange.request.retry?.replacesError : undefined;
   if (!failure)
     return exchange.localReply ?? inPlaceOfError ?? exchange.rewriteReply?.(reply.toBuffer(), exchange);
+  debug?.(describeAction('reject', exchange.request, 'It ran, but too few replicas confirmed it.'));
   const name = exchange.request.command.name.toUpperCase();
   return errorReply('IN_DOUBT', `${name} ran on the master, but may be lost in a failover: ${failure}.`);
 }

@@ -1,7 +1,9 @@
+import { debug } from '../../debug.ts';
 import { asSwitchmasterError } from '../../errors.ts';
 import { isDrained } from '../connection.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import type { Request } from '../protocol/request.ts';
+import { describeAction } from '../recovery/log.ts';
 import { inDoubtReply } from '../recovery/requeue.ts';
 import { mayHaveRun } from '../recovery/settle.ts';
 import { repliesBeforeExec } from '../recovery/transactions.ts';
@@ -17,6 +19,8 @@ export function rejectQueued(engine: Engine, error: Error): void {
   const inTransactions = repliesBeforeExec(requests, earlierResult);
   for (const [at, request] of requests.entries()) {
     const reply = inTransactions[at] ?? earlierResult(request) ?? notRun;
+    if (!request.retry?.reply)
+      debug?.(describeAction('reject', request, `No server is available (${code}).`));
     engine.requests.shift();
     // A client that waits for the reply to MULTI learns that there is no transaction, and will not end one.
     if (request.command.kind === 'multi' && engine.requests.bytes === 0) engine.output.add(reply);

@@ -33,8 +33,13 @@ export interface Assessed {
   readonly outcome: Outcome;
 }
 
-export interface Planned extends Assessed {
+interface Planned extends Assessed {
   readonly action: Action;
+}
+
+/** What happens to one command of a connection that has ended. */
+export interface Decision extends Planned {
+  readonly losses: number;
 }
 
 export interface Evidence {

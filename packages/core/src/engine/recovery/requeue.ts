@@ -4,13 +4,8 @@ import type { Request } from '../protocol/request.ts';
 import { changedReply, deliver, rejectRequest } from '../receiving/deliver.ts';
 import { refusalsOf } from '../receiving/refusals.ts';
 import type { Engine } from '../state.ts';
-import { lastKeptWrite, type Planned } from './plan.ts';
+import { lastKeptWrite, type Decision } from './plan.ts';
 import { exceedsLosses } from './resend-limits.ts';
-
-/** What happens to one command of a connection that has ended. */
-export interface Decision extends Planned {
-  readonly losses: number;
-}
 
 export interface RequeueOptions {
   /** The first words of an error message, such as "The master changed". */

@@ -1,4 +1,5 @@
 import { sameAddress, type NodeAddress } from '../../address.ts';
+import { debug } from '../../debug.ts';
 import { isUnconfirmed } from '../confirming.ts';
 import { isDrained, type Connection } from '../connection.ts';
 import { closeConnection } from '../effects.ts';
@@ -9,6 +10,7 @@ import { checkReply } from '../receiving/check-reply.ts';
 import { deliver } from '../receiving/deliver.ts';
 import { willResend } from '../receiving/refusals.ts';
 import { replicaConnection, type Engine } from '../state.ts';
+import { describeAction, logDecisions } from './log.ts';
 import { actionsFor, outcomesOf, type Assessed, type Evidence } from './plan.ts';
 import { deliverOrRequeue, inDoubtReply, type RequeueOptions } from './requeue.ts';
 import { exceedsLosses, lossesOf, mayRepeat } from './resend-limits.ts';
@@ -79,6 +81,9 @@ export function reviewLateWrites(engine: Engine, address: NodeAddress | undefine
     const isResent =
       mayRepeat(engine, request, true) &&
       !(request.command.kind === 'exec' && engine.session.watch !== 'none');
+    debug?.(
+      describeAction(isResent ? 'resend' : 'reject', request, 'The master changed again. It may have run.'),
+    );
     const reply = isResent ? undefined : inDoubtReply(request, 'The master changed');
     request.retry = {
       attempts: (request.retry?.attempts ?? 0) + 1,
@@ -116,6 +121,7 @@ function settleAll(
     action: continues && isExhausted(planned) ? 'reject' : planned.action,
     losses: lossesOf(planned.exchange, main, engine.now),
   }));
+  logDecisions(decisions, options.reason, continues);
   if (main) deliverPushes(engine, main);
   deliverOrRequeue(engine, decisions, options);
   engine.answered += exchanges.length;
