@@ -49,6 +49,9 @@ const shufflesFiles = process.argv.some((argument) =>
   /^--sequence\.shuffle(\.files)?(=true)?$/.test(argument),
 );
 
+/** The projects inherit `maxWorkers` from this file, and their value would override the flag. */
+const hasWorkersFlag = process.argv.some((argument) => /^--max-?workers\b/i.test(argument));
+
 /** Keeps the files of a project together, so that they share worker processes, also in a shuffled run. */
 class ProjectSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -84,7 +87,7 @@ export default defineConfig(({ mode }) => ({
     // Reuse a worker for many files: reloading the clients and Nest for each file takes longer than most tests.
     isolate: false,
     // More workers than cores, because tests mostly wait for Sentinel elections.
-    maxWorkers: 5,
+    ...(!hasWorkersFlag && { maxWorkers: 5 }),
     // Elections on real servers are slow, especially on a busy machine. A passing test never waits this long.
     testTimeout: 60_000,
     hookTimeout: 60_000,
