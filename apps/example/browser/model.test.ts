@@ -66,7 +66,7 @@ test('the verdict compares each baseline with the switchmaster lane of the same 
     result({ name: 'node-redis' }, { lost: 3, failed: 1, longestGapMs: 1500 }),
     result({ name: 'nestjs' }, { lost: 4, longestGapMs: 1400 }),
     result({ name: 'cache-manager' }, {}),
-    result({ name: 'bullmq' }, {}),
+    result({ name: 'bullmq' }, { longestGapMs: 1600 }),
     result(
       { name: 'ioredis-sentinel', title: 'ioredis alone', ours: false, baselineFor: 'ioredis' },
       { lost: 5, hung: 7, longestGapMs: 3900 },
@@ -86,13 +86,14 @@ test('the verdict compares each baseline with the switchmaster lane of the same 
   expect(describeVerdict({ state: 'final', fault, to: b, lanes })).toEqual({
     tone: 'bad',
     headline: 'Kill: 3 of 5 switchmaster lanes lost writes. The new master is :2.',
-    details: [
-      'ioredis with switchmaster: 2 lost, 0 failed, downtime 1,400 ms.',
-      'ioredis alone: 5 lost, 0 failed, 7 hung, downtime 3,900 ms.',
-      'node-redis with switchmaster at 100/s: 3 lost, 1 failed, downtime 1,500 ms.',
-      'node-redis alone at 200/s: 6 lost, 0 failed, downtime 4,100 ms.',
-      'nestjs: 4 lost, 0 failed, downtime 1,400 ms.',
-      'cache-manager, bullmq: 0 lost, 0 failed.',
+    details: [],
+    rows: [
+      ['ioredis with switchmaster', 2, 0, 0, 1400],
+      ['ioredis alone', 5, 0, 7, 3900],
+      ['node-redis with switchmaster at 100/s', 3, 1, 0, 1500],
+      ['node-redis alone at 200/s', 6, 0, 0, 4100],
+      ['nestjs with switchmaster', 4, 0, 0, 1400],
+      ['other switchmaster lanes, at most', 0, 0, 0, 1600],
     ],
   });
 });
@@ -107,7 +108,7 @@ test('reports the move as soon as it happens', () => {
   expect(describeVerdict(model.verdict).headline).toBe('Planned failover: in progress');
   model = applyMessage(model, phase('elected', 130));
   model = applyMessage(model, phase('moved', 310));
-  expect(describeVerdict(model.verdict).headline).toBe('Clients moved after 0.2 s. Verifying writes…');
+  expect(describeVerdict(model.verdict).headline).toBe('Clients moved after 210 ms. Verifying writes…');
 });
 
 test('a fault does not show the phases of the failover before it', () => {

@@ -52,7 +52,7 @@ test('a planned failover moves the master in the diagram, and no switchmaster la
     expect(new Set(await dashboard.ours('lost'))).toEqual(new Set(['pending']));
     expect(new Set(await dashboard.downtimes())).toEqual(new Set(['pending']));
     await dashboard.verdict();
-    for (const downtime of await dashboard.downtimes()) expect(downtime).toMatch(/^[\d,.]+ m?s$/);
+    for (const downtime of await dashboard.downtimes()) expect(downtime).toMatch(/^[\d,]+ ms$/);
     await session.page.locator('[data-phase=demoted].seen').waitFor();
     await dashboard.node(old, '[data-role=replica]');
     // A soft assertion fails the test even if a retry passes: a stall may make a write fail, but never lose one.
@@ -60,6 +60,8 @@ test('a planned failover moves the master in the diagram, and no switchmaster la
     expect(new Set(await dashboard.ours('failed'))).toEqual(allZero);
     expect(new Set(await dashboard.ours('hung'))).toEqual(allZero);
     expect(await dashboard.verdict()).toContain('no writes lost');
+    const table = await session.page.locator('#verdict table').innerText();
+    expect(table).toMatch(/^ioredis with switchmaster\t0\t0\t0\t[\d,]+ ms\nioredis alone\t[1-9]/m);
     await screenshot(session.page, 'light');
   }));
 

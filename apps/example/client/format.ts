@@ -5,14 +5,9 @@ export function formatCount(value: number): string {
   return numbers.format(value);
 }
 
-/** `92 ms`, `1,480 ms`, `12.3 s`. */
+/** `92 ms`, `1,480 ms`. */
 export function formatDuration(ms: number): string {
-  return ms < 10_000 ? `${formatCount(ms)} ms` : formatSeconds(ms);
-}
-
-/** `0.2 s`. */
-export function formatSeconds(ms: number): string {
-  return `${(ms / 1000).toFixed(1)} s`;
+  return `${formatCount(ms)} ms`;
 }
 
 /** `14:03:22.071`, in the browser's time zone. */

@@ -1,16 +1,16 @@
 import type { LaneState } from '../src/page/messages.ts';
-import { formatCount, formatDuration, formatSeconds, shortAddress } from './format.ts';
+import { formatCount, formatDuration, shortAddress } from './format.ts';
 import type { Fault, Verdict } from './verdict.ts';
 
-/**
- * The text that describes the result of the last fault. It changes only when the result does, so that screen
- * readers can announce it.
- */
+/** The result of the last fault. The text changes only with the result, so that screen readers can announce it. */
 export interface VerdictText {
   readonly tone: 'calm' | 'busy' | 'good' | 'bad';
   readonly headline: string;
   readonly details: readonly string[];
+  readonly rows?: readonly Row[];
 }
+
+export type Row = readonly [lane: string, lost: number, failed: number, hung: number, downtimeMs: number];
 
 /** @param overload Why the machine is too overloaded for a fair result, if it is. */
 export function describeVerdict(verdict: Verdict, overload?: string): VerdictText {
@@ -41,25 +41,14 @@ function describeState(verdict: Verdict): VerdictText {
   }
 }
 
-/**
- * The text to show until the results are known. Results need a settled cluster, which takes ten seconds or
- * more.
- */
+/** The text to show until the cluster has settled, which takes ten seconds or more. */
 function pendingText({ title, causesFailover, movedMs }: Fault): VerdictText {
   const details = [`${title}: results follow once all nodes replicate from the master.`];
   if (!causesFailover) return { tone: 'busy', headline: 'Clients keep writing. Verifying writes…', details };
-  if (movedMs === undefined) {
-    return {
-      tone: 'busy',
-      headline: `${title}: in progress`,
-      details: ['Clients are waiting for the new master.'],
-    };
-  }
-  return {
-    tone: 'busy',
-    headline: `Clients moved after ${formatSeconds(movedMs)}. Verifying writes…`,
-    details,
-  };
+  const waiting = ['Clients are waiting for the new master.'];
+  if (movedMs === undefined) return { tone: 'busy', headline: `${title}: in progress`, details: waiting };
+  const headline = `Clients moved after ${formatDuration(movedMs)}. Verifying writes…`;
+  return { tone: 'busy', headline, details };
 }
 
 function finalText({ fault, to, lanes }: Extract<Verdict, { state: 'final' }>): VerdictText {
@@ -70,14 +59,12 @@ function finalText({ fault, to, lanes }: Extract<Verdict, { state: 'final' }>): 
   return {
     tone: ours.every(({ sinceFault: { lost, hung } }) => lost + hung === 0) ? 'good' : 'bad',
     headline: `${fault.title}: ${summarize(ours)}.${newMaster}`,
-    details: [...baselines.flatMap((baseline) => compare(baseline, ours)), ...describeUnpaired(unpaired)],
+    details: [],
+    rows: [...baselines.flatMap((baseline) => compare(baseline, ours)), ...unpairedRows(unpaired)],
   };
 }
 
-/**
- * Summarizes the switchmaster lanes by counting those that lost writes. A total of lost writes over several
- * lanes could not be compared with a single baseline.
- */
+/** Counts the lanes that lost writes, because a total of their writes could not be compared with one baseline. */
 function summarize(ours: readonly LaneState[]): string {
   if (ours.length === 0) return 'no switchmaster lane was running';
   const losing = ours.filter(({ sinceFault }) => sinceFault.lost > 0).length;
@@ -86,32 +73,26 @@ function summarize(ours: readonly LaneState[]): string {
 }
 
 /** The same library with and without switchmaster. The rates are shown if they differ. */
-function compare(baseline: LaneState, ours: readonly LaneState[]): string[] {
+function compare(baseline: LaneState, ours: readonly LaneState[]): Row[] {
   const lane = ours.find(({ name }) => name === baseline.baselineFor);
-  if (!lane) return [describeLane(baseline.title, baseline)];
+  if (!lane) return [rowOf(baseline.title, baseline)];
   const rate = ({ ratePerSecond }: LaneState): string =>
     lane.ratePerSecond === baseline.ratePerSecond ? '' : ` at ${formatCount(ratePerSecond)}/s`;
   return [
-    describeLane(`${lane.name} with switchmaster${rate(lane)}`, lane),
-    describeLane(`${baseline.title}${rate(baseline)}`, baseline),
+    rowOf(`${lane.name} with switchmaster${rate(lane)}`, lane),
+    rowOf(`${baseline.title}${rate(baseline)}`, baseline),
   ];
 }
 
-/** One line for each lane that had a problem, and one line for all the others. */
-function describeUnpaired(lanes: readonly LaneState[]): string[] {
+/** One row for each lane that had a problem. The others share the row of the one with the longest downtime. */
+function unpairedRows(lanes: readonly LaneState[]): Row[] {
   const hasProblem = ({ sinceFault: { lost, failed, hung } }: LaneState): boolean => lost + failed + hung > 0;
-  const healthy = lanes.filter((lane) => !hasProblem(lane)).map(({ name }) => name);
-  return [
-    ...lanes.filter(hasProblem).map((lane) => describeLane(lane.name, lane)),
-    ...(healthy.length > 0 ? [`${healthy.join(', ')}: 0 lost, 0 failed.`] : []),
-  ];
+  const healthy = lanes.filter((lane) => !hasProblem(lane));
+  const [slowest] = healthy.toSorted((a, b) => b.sinceFault.longestGapMs - a.sinceFault.longestGapMs);
+  const rows = lanes.filter(hasProblem).map((lane) => rowOf(`${lane.name} with switchmaster`, lane));
+  return slowest ? [...rows, rowOf('other switchmaster lanes, at most', slowest)] : rows;
 }
 
-function describeLane(
-  label: string,
-  { sinceFault: { lost, failed, hung, longestGapMs } }: LaneState,
-): string {
-  const counts = [`${formatCount(lost)} lost`, `${formatCount(failed)} failed`];
-  if (hung > 0) counts.push(`${formatCount(hung)} hung`);
-  return `${label}: ${counts.join(', ')}, downtime ${formatDuration(longestGapMs)}.`;
+function rowOf(label: string, { sinceFault: { lost, failed, hung, longestGapMs } }: LaneState): Row {
+  return [label, lost, failed, hung, longestGapMs];
 }

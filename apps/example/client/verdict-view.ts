@@ -1,9 +1,9 @@
 import type { Phase, PhaseMessage } from '../src/page/messages.ts';
 import { html } from './dom.ts';
-import { formatDuration, shortAddress } from './format.ts';
+import { formatCount, formatDuration, shortAddress } from './format.ts';
 import { latestFailover, type Model } from './model.ts';
 import { overloadOf } from './overload.ts';
-import { describeVerdict } from './verdict-text.ts';
+import { describeVerdict, type Row } from './verdict-text.ts';
 
 const order: readonly Phase[] = ['down', 'elected', 'hold', 'promoted', 'moved', 'announced', 'demoted'];
 
@@ -21,13 +21,14 @@ export function verdictView(host: HTMLElement, steps: HTMLElement): { render(mod
         (overload !== shownOverload && model.verdict.state !== 'final')
       ) {
         shownOverload = overload;
-        const { tone, headline, details } = describeVerdict(model.verdict, overload);
+        const { tone, headline, details, rows } = describeVerdict(model.verdict, overload);
         host.dataset['state'] = model.verdict.state;
         host.dataset['tone'] = tone;
         host.replaceChildren(
           html('p', { class: 'headline' }, headline),
           ...details.map((each) => html('p', {}, each)),
         );
+        if (rows?.length) host.append(table(rows));
       }
       if (shown?.phases !== model.phases || shown.verdict !== model.verdict) {
         const phases = latestFailover(model);
@@ -39,6 +40,15 @@ export function verdictView(host: HTMLElement, steps: HTMLElement): { render(mod
       shown = model;
     },
   };
+}
+
+function table(rows: readonly Row[]): HTMLTableElement {
+  const head = ['Lane', 'Lost', 'Failed', 'Hung', 'Downtime'].map((title) => html('th', {}, title));
+  const body = rows.map(([lane, lost, failed, hung, ms]) => {
+    const counts = [lost, failed, hung].map((n) => html('td', { class: n > 0 && 'bad' }, formatCount(n)));
+    return html('tr', {}, html('th', { scope: 'row' }, lane), ...counts, html('td', {}, formatDuration(ms)));
+  });
+  return html('table', {}, html('thead', {}, html('tr', {}, ...head)), html('tbody', {}, ...body));
 }
 
 function step(phase: Phase, phases: readonly PhaseMessage[], since: number): HTMLLIElement {
