@@ -38,6 +38,10 @@ if (takeFlag('--browser')) {
   const isLong = takeFlag('--long');
   const isNamed = args.some((argument) => !argument.startsWith('-'));
   const isShort = !isAll && !isLong && !isNamed;
+  if (process.platform !== 'linux')
+    process.stderr.write(
+      'Only Linux is tested. Tests that need loopback addresses other than 127.0.0.1 are skipped here.\n',
+    );
   if (isShort) args.push('--mode=short');
   const level = isAll || isShort ? { SWITCHMASTER_TESTS: isAll ? 'all' : 'short' } : {};
   if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift('--reporter=default');

@@ -1,3 +1,4 @@
+import { hasLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { isFullRun } from '@switchmaster/test-support/test-level';
 import { retryOnStall } from '@switchmaster/testing';
 import { expect, test, vi } from 'vitest';
@@ -10,7 +11,7 @@ vi.setConfig({ testTimeout: 300_000 });
 const names = ['switchmaster-ioredis6', 'switchmaster-ioredis6-minority', 'switchmaster-ioredis6-durable'];
 
 // Not in the default run: core's tests cover partitions, and `durable.slow.test.ts` covers replica confirmation.
-test.runIf(isFullRun)(
+test.runIf(isFullRun && hasLoopbacks)(
   'a client partitioned with the old master loses its writes, unless it holds them or waits for a replica',
   () =>
     retryOnStall(async () => {

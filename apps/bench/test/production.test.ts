@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { type Cluster, connectRedis, eventually, type Reply, serverBinary } from '@switchmaster/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { documented, populate, startProduction } from '../src/production/deployment.ts';
@@ -32,7 +33,8 @@ test('production.md has the permissions of security.md', () => {
   expect(read('security.md')).toContain(user?.replace('sentinel-secret', 'secret'));
 });
 
-test("the nodes have the settings of production.md, and otherwise the server's defaults", async () => {
+test("the nodes have the settings of production.md, and otherwise the server's defaults", async (context) => {
+  requireLoopbacks(context);
   await using cluster = await startProduction();
   await populate(cluster, 12_345);
   const defaults = await defaultSettings(cluster);

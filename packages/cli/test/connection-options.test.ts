@@ -1,12 +1,15 @@
 import { createPrivateKey } from 'node:crypto';
+import dns from 'node:dns';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { isIP } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { inspect } from 'node:util';
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { selfSignedCertificate, startCluster } from '@switchmaster/testing';
 import { Command } from 'commander';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import {
   addConnectionOptions,
   type ConnectionOptions,
@@ -15,12 +18,23 @@ import {
 import type { Context } from '../src/context.ts';
 import { aContext } from './program.ts';
 
+const systemLookup = dns.lookup;
 let folder: string;
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'switchmaster-cli-'));
 });
 afterAll(() => rm(folder, { recursive: true }));
+
+// A `redis://` URL is dialed to find out whether it names a sentinel, and the host names here are made up.
+beforeEach(() => {
+  const lookup = vi.spyOn(dns, 'lookup').mockImplementation((host: string, ...rest: unknown[]) => {
+    const done = rest.at(-1) as (error: Error) => void;
+    if (isIP(host)) Reflect.apply(systemLookup, dns, [host, ...rest]);
+    else done(Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}`), { code: 'ENOTFOUND' }));
+  });
+  return () => lookup.mockRestore();
+});
 
 async function file(name: string, content: string | object): Promise<string> {
   const path = join(folder, name);
@@ -157,9 +171,9 @@ describe('addresses and name', () => {
     ],
     [
       'of a standalone node is always its address',
-      ['-u', 'redis://127.0.0.1:1'],
+      ['-u', `redis://${closedAddress}`],
       { SWITCHMASTER_NAME: 'm' },
-      '127.0.0.1:1',
+      closedAddress,
     ],
   ])('a name %s', async (_, flags, env, name) => {
     const SWITCHMASTER_CONFIG = await file('named.json', { name: 'of-file' });

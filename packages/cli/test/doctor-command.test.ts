@@ -1,3 +1,4 @@
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { type Cluster, startCluster, startFakeNode } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { assertNoLeaks } from './doctor-support.ts';
@@ -101,8 +102,8 @@ describe('exit codes', () => {
   it.each<[string, string[], RegExp]>([
     [
       'no sentinel responds',
-      ['-s', '127.0.0.1:1', '-n', 'mymaster'],
-      /Sentinel 127\.0\.0\.1:1 cannot be reached/,
+      ['-s', closedAddress, '-n', 'mymaster'],
+      new RegExp(`Sentinel ${closedAddress} cannot be reached`),
     ],
     ['none monitors the name', [], /monitors a master named 'other'/],
     ['all reject the credentials', [], /rejected the connection|NOAUTH/],
@@ -122,7 +123,7 @@ describe('an error', () => {
     ['a wrong flag', ['--fast'], 'USAGE', /unknown option '--fast'/],
     [
       'an unreachable sentinel',
-      ['-s', '127.0.0.1:1', '-n', 'm'],
+      ['-s', closedAddress, '-n', 'm'],
       'SENTINELS_UNREACHABLE',
       /cannot be reached/,
     ],

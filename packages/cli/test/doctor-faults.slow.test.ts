@@ -1,6 +1,8 @@
+import { closedPort } from '@switchmaster/test-support/closed-port';
+import { describe } from '@switchmaster/test-support/loopbacks';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findings, assertNoLeaks, ofRule, titles } from './doctor-support.ts';
 
 assertNoLeaks();
@@ -67,7 +69,7 @@ describe('addresses', () => {
   const makeUnreachable =
     (address: string) =>
     (announced: { host: string; port: number }): { host: string; port: number } =>
-      `${announced.host}:${announced.port}` === address ? { host: '127.0.0.1', port: 1 } : announced;
+      `${announced.host}:${announced.port}` === address ? { host: '127.0.0.1', port: closedPort } : announced;
 
   it('a replica, master or sentinel that only the sentinels reach', async () => {
     const found = async (address = ''): Promise<unknown[]> =>

@@ -1,3 +1,4 @@
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import {
   type Cluster,
   eventually,
@@ -12,7 +13,7 @@ const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
 
 test('guard needs sentinels', async () => {
-  const { exitCode, stderr } = await cli(['guard', '--url', 'redis://127.0.0.1:1'], {
+  const { exitCode, stderr } = await cli(['guard', '--url', `redis://${closedAddress}`], {
     signal: AbortSignal.timeout(10_000),
   });
   expect(exitCode).toBe(2);

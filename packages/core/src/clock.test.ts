@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { expect, test } from 'vitest';
 
 /** Runs a program in a child process and returns its output. */
@@ -31,7 +32,7 @@ test('a resolver works under jsdom, whose timers are numbers and which has no se
     globalThis.setTimeout = globalThis.setInterval = () => 1;
     delete globalThis.setImmediate;
     const { createResolver } = await import('./index.ts');
-    const resolver = createResolver({ name: 'mymaster', sentinels: ['127.0.0.1:1'] });
+    const resolver = createResolver({ name: 'mymaster', sentinels: ['${closedAddress}'] });
     resolver.on('sentinel', async ({ state }) => {
       await resolver.close();
       console.log(state);

@@ -1,4 +1,5 @@
 import { networkInterfaces } from 'node:os';
+import { closedAddress, closedPort } from '@switchmaster/test-support/closed-port';
 import { eventually, startFakeNode, startFakeSentinel, startProxy } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { addressOf, formatAddress, type NodeAddress } from '../src/index.ts';
@@ -78,11 +79,12 @@ describe('mapAddress', () => {
     for (const fake of fakes.sentinels) fake.master = announced.master;
     await using resolver = fastResolver({
       sentinels: fakes.addresses,
-      mapAddress: (address) => (address.host === '10.0.0.1' ? { host: '127.0.0.1', port: 1 } : address),
+      mapAddress: (address) =>
+        address.host === '10.0.0.1' ? { host: '127.0.0.1', port: closedPort } : address,
     });
     await eventually(() =>
       expect(resolver.master(expiredSignal())).rejects.toThrow(
-        'Node 10.0.0.1:6379 (mapped to 127.0.0.1:1) cannot be reached',
+        `Node 10.0.0.1:6379 (mapped to ${closedAddress}) cannot be reached`,
       ),
     );
   });

@@ -1,11 +1,13 @@
 import { once } from 'node:events';
+import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { eventually, startCluster, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { describe, expect, test } from 'vitest';
 import { addressOf, createResolver, formatAddress } from '../src/index.ts';
 import { loopback, fastResolver } from './support.ts';
 
 describe('a dead connection', () => {
-  test('to a healthy master is detected, and client sockets are destroyed so that they reconnect', async () => {
+  test('to a healthy master is detected, and client sockets are destroyed so that they reconnect', async (context) => {
+    requireLoopbacks(context);
     await using cluster = await startCluster({ proxied: true });
     await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
     const socket = await resolver.connect();

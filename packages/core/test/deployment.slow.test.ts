@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { eventually, startCluster, retryOnStall } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { addressOf, createResolver, createSentinelSet, formatAddress } from '../src/index.ts';
@@ -163,7 +164,8 @@ it('with all sentinels down, a broken connection reconnects to the master', asyn
   expect(calls).toEqual([]);
 });
 
-it('a client on the minority side of a partition can hold, and then moves to the new master', async () => {
+it('a client on the minority side of a partition can hold, and then moves to the new master', async (context) => {
+  requireLoopbacks(context);
   await using cluster = await startCluster({ proxied: true, downAfterMs, failoverTimeoutMs });
   // Short timeouts for unresponsive sentinels; all other options are the defaults.
   await using resolver = createResolver({

@@ -1,4 +1,5 @@
 import { Socket } from 'node:net';
+import { closedAddress, closedPort } from '@switchmaster/test-support/closed-port';
 import { eventually } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { formatAddress, type Follower, type Resolver, type ResolverOptions } from '../src/index.ts';
@@ -150,7 +151,7 @@ describe('FollowingConnection', () => {
 });
 
 describe('FollowingConnection with slow commands', () => {
-  const master = { host: '127.0.0.1', port: 1 };
+  const master = { host: '127.0.0.1', port: closedPort };
 
   /** Records the calls to the connection's owner while the test drives a fake resolver. */
   async function withFakeResolver(slowestMs: number) {
@@ -205,7 +206,7 @@ describe('FollowingConnection with slow commands', () => {
 });
 
 describe('ResolverLease', () => {
-  const options = { name: 'mymaster', sentinels: ['127.0.0.1:1'] };
+  const options = { name: 'mymaster', sentinels: [closedAddress] };
   const isOpen = (resolver: Resolver): boolean => resolver.topology.phase !== 'closed';
 
   it('closes its own resolver after the last user, and creates a new one for the next', () => {

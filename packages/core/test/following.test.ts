@@ -1,4 +1,5 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { eventually, type FakeNode, type FakeSentinel, retryOnStall } from '@switchmaster/testing';
 import { afterEach, describe, expect, it } from 'vitest';
 import {
@@ -617,7 +618,7 @@ describe('observers', () => {
 
   it('are optional: an error event without a listener does not crash the process', async () => {
     await using fakes = await startFakes();
-    await using resolver = fastResolver({ sentinels: [...fakes.addresses, '127.0.0.1:1'] });
+    await using resolver = fastResolver({ sentinels: [...fakes.addresses, closedAddress] });
     await resolver.master(within(20_000));
     await fakes.master.close();
     await eventually(() => expect(resolver.topology.verified).toBe(false));
@@ -646,7 +647,7 @@ describe('an AbortSignal', () => {
   ];
 
   it.each(waitingCalls)('rejects %s with its reason', async (_, call) => {
-    await using resolver = createResolver({ name: 'mymaster', sentinels: ['127.0.0.1:1'] });
+    await using resolver = createResolver({ name: 'mymaster', sentinels: [closedAddress] });
     const reason = new Error('changed my mind');
     const controller = new AbortController();
     const waiting = call(resolver, controller.signal);
@@ -656,7 +657,7 @@ describe('an AbortSignal', () => {
   });
 
   it.each(waitingCalls)('that times out makes %s explain the problem', async (_, call) => {
-    await using resolver = createResolver({ name: 'mymaster', sentinels: ['127.0.0.1:1'] });
+    await using resolver = createResolver({ name: 'mymaster', sentinels: [closedAddress] });
     await expect(call(resolver, AbortSignal.timeout(50))).rejects.toMatchObject({
       code: 'SENTINELS_UNREACHABLE',
       cause: { name: 'TimeoutError' },

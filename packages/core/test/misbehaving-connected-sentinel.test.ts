@@ -1,3 +1,4 @@
+import { closedPort } from '@switchmaster/test-support/closed-port';
 import { eventually, type FakeSentinel } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { formatAddress, type Resolver, type ResolverOptions } from '../src/index.ts';
@@ -168,7 +169,11 @@ describe('a connected sentinel that', () => {
   it('lists a thousand replicas and sentinels has its lists truncated', () =>
     withConnected(async ({ bad, resolver }) => {
       const many = (index: number): Readonly<Record<string, string>> => ({
-        ...{ ip: `127.9.${index >> 8}.${index & 255}`, port: '1', runid: `${index}`.padStart(40, '0') },
+        ...{
+          ip: `127.9.${index >> 8}.${index & 255}`,
+          port: `${closedPort}`,
+          runid: `${index}`.padStart(40, '0'),
+        },
         ...healthy,
       });
       const raw = rows(1000, many);

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { parseExamples, runExample, typeErrors, type Example } from '@switchmaster/test-support/readme';
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
 import { eventually, startCluster, Writer, type Cluster } from '@switchmaster/testing';
@@ -180,7 +181,7 @@ it('the errors table lists every code', async () => {
 });
 
 it('the events table lists every event and its diagnostics channel', async () => {
-  await using resolver = createResolver({ name: 'mymaster', sentinels: ['127.0.0.1:1'] });
+  await using resolver = createResolver({ name: 'mymaster', sentinels: [closedAddress] });
   const { events } = new Recorder(resolver);
   expect([...table('events').keys()].sort()).toEqual(Object.keys(events).sort());
   const source = await readFile(new URL('../src/topology/reporting/events.ts', import.meta.url), 'utf8');

@@ -1,5 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { inspect } from 'node:util';
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { eventually, selfSignedCertificate, startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
@@ -110,7 +111,7 @@ describe('no secret appears in any event, error or inspected object', () => {
       sentinel: { credentials: () => ({ username: secrets.token }) },
       node: { credentials: () => ({ username: secrets.oldToken, password: 5 as unknown as string }) },
     }),
-    'no server is reachable': () => ({ sentinels: ['127.0.0.1:1'], sentinel, node }),
+    'no server is reachable': () => ({ sentinels: [closedAddress], sentinel, node }),
   };
 
   it.each(Object.keys(cases))('when %s', async (situation) => {
@@ -265,7 +266,7 @@ describe('no secret appears in any event, error or inspected object', () => {
     subscribe('switchmaster:sentinel', onMessage);
     await using resolver = createResolver({
       name: 'mymaster',
-      sentinels: ['127.0.0.1:1'],
+      sentinels: [closedAddress],
       sentinel: { tls: { key, cert, ca } },
     });
     await eventually(() => expect(reported).not.toEqual([]));

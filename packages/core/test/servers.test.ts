@@ -1,3 +1,4 @@
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import {
   type Cluster,
   eventually,
@@ -74,6 +75,6 @@ describe('a connection to one server', () => {
 });
 
 it('createServers() rejects a sentinel set', async () => {
-  await using sentinels = createSentinelSet({ sentinels: ['127.0.0.1:1'] });
+  await using sentinels = createSentinelSet({ sentinels: [closedAddress] });
   expect(() => createServers({ name: 'm', sentinels })).toThrow('`sentinels`: expected addresses or a URL');
 });

@@ -1,5 +1,6 @@
 import diagnostics from 'node:diagnostics_channel';
 import { createResolver } from '@switchmaster/core';
+import { closedPort } from '@switchmaster/test-support/closed-port';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import {
   eventually,
@@ -15,7 +16,7 @@ import { libraries } from './harness.ts';
 import { startTestCluster, resolverOf, controlFailover, track } from './support.ts';
 
 const singleNode = { replicas: 0, sentinels: 1 };
-const unreachable = { name: 'mymaster', sentinels: [{ host: '127.0.0.1', port: 1 }] };
+const unreachable = { name: 'mymaster', sentinels: [{ host: '127.0.0.1', port: closedPort }] };
 
 async function clientConnections(cluster: Cluster): Promise<string[]> {
   const members = [...cluster.nodes, ...cluster.sentinelHandles];

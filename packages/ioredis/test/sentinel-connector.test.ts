@@ -1,3 +1,4 @@
+import { closedPort } from '@switchmaster/test-support/closed-port';
 import { startFakeNode, startFakeSentinel, type FakeNode, type FakeSentinel } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
@@ -77,7 +78,7 @@ test('a client ends when no sentinel replies and `sentinelRetryStrategy` returns
 });
 
 test("an error names ioredis' own options", async () => {
-  await using sentinel = await startFakeSentinel({ master: { host: '127.0.0.1', port: 1 } });
+  await using sentinel = await startFakeSentinel({ master: { host: '127.0.0.1', port: closedPort } });
   const { host, port } = sentinel;
   const options = { name: 'mymaster', sentinels: [{ host, port }], connectTimeout: 300, lazyConnect: true };
   const redis = new Redis({ ...options, Connector: SentinelConnector as never });

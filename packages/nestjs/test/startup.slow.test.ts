@@ -1,3 +1,4 @@
+import { closedPort } from '@switchmaster/test-support/closed-port';
 import {
   eventually,
   expectNoLeaks,
@@ -21,7 +22,7 @@ beforeAll(async () => {
 afterAll(() => cluster?.stop());
 
 /** Nothing listens there. */
-const nowhere = [{ host: '127.0.0.1', port: 1 }];
+const nowhere = [{ host: '127.0.0.1', port: closedPort }];
 
 type Overrides = Partial<SwitchmasterModuleOptions>;
 

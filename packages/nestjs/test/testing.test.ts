@@ -3,6 +3,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { BullModule, getQueueToken } from '@nestjs/bullmq';
 import { Injectable, type DynamicModule } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
+import { closedAddress, closedPort } from '@switchmaster/test-support/closed-port';
 import { startCluster } from '@switchmaster/testing';
 import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
@@ -83,7 +84,7 @@ test('the testing module replaces forRoot() and the clients of forFeature()', as
 
 describe('replaceRedis()', () => {
   /** Nothing listens there. */
-  const sentinels = [{ host: '127.0.0.1', port: 1 }];
+  const sentinels = [{ host: '127.0.0.1', port: closedPort }];
   const root = (connectionName: string): DynamicModule =>
     SwitchmasterModule.forRoot({
       name: 'n',
@@ -166,7 +167,7 @@ test('replaceRedis() works across copies of the package, and throws if there is 
   const copy = await import('../src/index.ts');
   expect(copy.SwitchmasterModule).not.toBe(SwitchmasterModule);
   const other = copy.SwitchmasterModule.forRoot({
-    sentinels: ['127.0.0.1:1'],
+    sentinels: [closedAddress],
     client: ioredis(),
     logger: false,
   });
@@ -186,7 +187,7 @@ test('a duplicate connection name is rejected, also across copies of the package
   vi.resetModules();
   const copy = await import('../src/index.ts');
   const options = {
-    sentinels: ['127.0.0.1:1'],
+    sentinels: [closedAddress],
     client: false,
     logger: false,
     startup: 'background',

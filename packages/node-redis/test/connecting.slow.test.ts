@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createResolver, type ResolverOptions } from '@switchmaster/core';
+import { closedAddress, closedPort } from '@switchmaster/test-support/closed-port';
 import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
 import * as redis from 'redis';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -34,7 +35,7 @@ describe.each(libraries)('%s: connect() without an error listener', (_, library)
   });
 
   test('rejects with the cause: no sentinel is reachable', async () => {
-    const sentinel = await startFakeSentinel({ master: { host: '127.0.0.1', port: 1 } });
+    const sentinel = await startFakeSentinel({ master: { host: '127.0.0.1', port: closedPort } });
     const { host, port } = sentinel;
     await sentinel[Symbol.asyncDispose]();
     for (const cause of await causes(
@@ -49,7 +50,7 @@ describe.each(libraries)('%s: connect() without an error listener', (_, library)
 describe.each(libraries)('%s: connect() with an error listener', (_, library) => {
   test.each([
     ['NAME_UNKNOWN', { name: 'other' }],
-    ['SENTINELS_UNREACHABLE', { sentinels: ['127.0.0.1:1'] }],
+    ['SENTINELS_UNREACHABLE', { sentinels: [closedAddress] }],
   ])('emits %s for each attempt', async (code, wrong) => {
     await using node = await startFakeNode();
     await using sentinel = await startFakeSentinel({ master: node });
@@ -247,7 +248,7 @@ test('works with `redis` 5.0.0, which exports neither its errors nor createClien
 });
 
 test("rejects an unknown role, such as ioredis' 'slave'", () => {
-  const source = { name: 'mymaster', sentinels: ['127.0.0.1:1'] };
+  const source = { name: 'mymaster', sentinels: [closedAddress] };
   expect(() => createTestClient(redis, source, { role: 'slave' })).toThrow(
     "`role`: expected 'master' or 'replica', got 'slave'",
   );

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import net from 'node:net';
 import { createResolver, type Resolver, type ResolverOptions } from '@switchmaster/core';
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
@@ -330,7 +331,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
 
   it('connect() reports why there is no master', async () => {
     const socket = { connectTimeout: 200, reconnectStrategy: false };
-    const client = createTestClient(library, { name: 'mymaster', sentinels: ['127.0.0.1:1'] }, { socket });
+    const client = createTestClient(library, { name: 'mymaster', sentinels: [closedAddress] }, { socket });
     await assert.rejects(client.connect(), { code: 'SENTINELS_UNREACHABLE' });
   });
 

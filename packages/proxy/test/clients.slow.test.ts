@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import {
   type Cluster,
   connectRedis,
@@ -89,10 +90,12 @@ describe('the proxy', () => {
 });
 
 it('without a master, the error names the reason, or maxHeldBytes if that is exceeded', async () => {
-  const unreachable = { name: 'mymaster', sentinels: ['127.0.0.1:1'] };
+  const unreachable = { name: 'mymaster', sentinels: [closedAddress] };
   await using proxy = await createProxy(unreachable, { listen: 0, waitMs: 50, maxHeldBytes: 1000 });
   const address = portOf(proxy.address);
-  expect(await exchange(connect(address), 'PING\r\n')).toMatch(/^-ERR switchmaster: .*127\.0\.0\.1:1/);
+  expect(await exchange(connect(address), 'PING\r\n')).toMatch(
+    new RegExp(`^-ERR switchmaster: .*${closedAddress}`),
+  );
   expect(await exchange(connect(address), `SET a ${'x'.repeat(1000)}\r\n`)).toContain('(maxHeldBytes)');
   expect(proxy.stats).toMatchObject({ refused: 2, heldBytes: 0 });
 });

@@ -1,5 +1,6 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hasLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { runsAllOutages } from '@switchmaster/test-support/test-level';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import {
@@ -30,7 +31,7 @@ const recovered = { masters: 1, written: 'OK', kept: [keys, keys, keys] };
  * An operator runs exactly what the doctor prints, in every outage, alone and combined with every other fault.
  * Afterwards there is one master, it accepts writes, and no data is lost.
  */
-describe.runIf(isRedis7OrLater)("following the doctor's advice", () => {
+describe.runIf(isRedis7OrLater && hasLoopbacks)("following the doctor's advice", () => {
   let cluster: Cluster;
   beforeAll(async () => {
     const nodeConfig = { appendonly: 'yes', 'min-replicas-to-write': '1', 'repl-timeout': '5' };

@@ -1,5 +1,7 @@
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { closedPort } from '@switchmaster/test-support/closed-port';
+import { describe, requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { isFullRun } from '@switchmaster/test-support/test-level';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import {
@@ -12,7 +14,7 @@ import {
   startCluster,
   until,
 } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Diagnosis } from '../../src/doctor/run-rules.ts';
 import { deprioritize } from '../../src/switchover/temporary-settings.ts';
 import { Operator } from './operator.ts';
@@ -301,7 +303,8 @@ describe('following the advice clears each finding, and a failover still works a
 
 it.runIf(isRedis7OrLater)(
   'masterauth is missing, the sentinels lack permissions, and one has a wrong password',
-  async () => {
+  async (context) => {
+    requireLoopbacks(context);
     // On a busy machine, a reconnecting replica may hang in its sync until the master times it out.
     const timeouts = { 'repl-timeout': '5', 'repl-ping-replica-period': '1' };
     const nodeConfig = { appendonly: 'yes', 'min-replicas-to-write': '1', ...timeouts };
@@ -374,11 +377,12 @@ it('with one replica and the advised min-replicas-to-write 0, writes work after 
   expect(await promoted.command('SET', 'key', 'value')).toBe('OK');
 });
 
-it('too few servers, all on one host, and an unknown sentinel in the list', async () => {
+it('too few servers, all on one host, and an unknown sentinel in the list', async (context) => {
+  requireLoopbacks(context);
   const nodeConfig = { appendonly: 'yes' };
   await using small = await startCluster({ replicas: 0, sentinels: 2, nodeConfig, failoverTimeoutMs });
   const { name, sentinels } = small;
-  const unlisted = { host: '127.0.0.1', port: 1 };
+  const unlisted = { host: '127.0.0.1', port: closedPort };
   const [unknown] = ofRule(
     'leftover-sentinel',
     await findings({ name, sentinels: [...sentinels, unlisted] }),

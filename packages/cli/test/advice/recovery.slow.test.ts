@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream';
+import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { type Cluster, eventually, startCluster } from '@switchmaster/testing';
 import { it } from 'vitest';
 import { headlineOf } from '../../src/doctor/headline.ts';
@@ -55,7 +56,8 @@ async function follow(cluster: Cluster, scenario: Scenario, outage: Diagnosis): 
 it.concurrent.for(scenarios)(
   'keeps the newest surviving data with seed $seed',
   { timeout: 240_000 },
-  async (scenario, { expect }) => {
+  async (scenario, { expect, skip }) => {
+    requireLoopbacks({ skip });
     const nodeConfig = { appendonly: 'yes', appendfsync: 'no' };
     const options = { replicas: scenario.replicas.length, downAfterMs: 10_000, startTimeoutMs: 60_000 };
     await using cluster = await startCluster({ addressing: 'hosts', nodeConfig, ...options });

@@ -1,3 +1,4 @@
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { expect, test } from 'vitest';
 import { createResolver } from '../index.ts';
 import { parseRole } from './client.ts';
@@ -7,7 +8,7 @@ test('the default role is master', () => {
 });
 
 test.each(['slave', 'Replica', 'replicas', '', null])('%o is rejected as a role', async (role) => {
-  await using resolver = createResolver({ name: 'mymaster', sentinels: ['127.0.0.1:1'] });
+  await using resolver = createResolver({ name: 'mymaster', sentinels: [closedAddress] });
   await expect(resolver.connect({ role: role as never })).rejects.toThrow(
     "`role`: expected 'master' or 'replica'",
   );

@@ -1,3 +1,4 @@
+import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { describe, expect, it } from 'vitest';
 import { isSwitchmasterError } from '../errors.ts';
 import { createSentinelSet, isSentinelSet } from '../index.ts';
@@ -132,7 +133,7 @@ describe('sentinels can be passed as', () => {
   });
 
   it('a shared set, including one from another copy of this package', async () => {
-    await using set = createSentinelSet({ sentinels: ['127.0.0.1:1'] });
+    await using set = createSentinelSet({ sentinels: [closedAddress] });
     expect(isSentinelSet(set)).toBe(true);
     expect(check({ name: 'mymaster', sentinels: set }).source).toBe(set);
     expect(isSentinelSet({ sentinels: [] })).toBe(false);
@@ -475,7 +476,7 @@ describe('invalid options are rejected with a clear message', () => {
   it.each(['sentinel', 'pingIntervalMs', 'refreshIntervalMs', 'backoff'])(
     '%s together with an existing sentinel set',
     async (option) => {
-      await using set = createSentinelSet({ sentinels: ['127.0.0.1:1'] });
+      await using set = createSentinelSet({ sentinels: [closedAddress] });
       expect(rejectionOf(() => check({ name: 'm', sentinels: set, [option]: {} }))).toBe(
         `\`${option}\` cannot be set when \`sentinels\` is a sentinel set. Pass it to createSentinelSet().`,
       );

@@ -26,7 +26,7 @@ interface Partition {
 }
 
 // Linux routes all of 127.0.0.0/8 to loopback. Other systems route only the configured addresses.
-const hasManyLoopbacks: boolean = process.platform === 'linux';
+export const hasManyLoopbacks: boolean = process.platform === 'linux';
 const privateHosts = 128;
 
 /** The options of a cluster that concern addresses. */

@@ -14,7 +14,8 @@ export const closing: readonly Scenario[] = [
     return { client: busy, resolver };
   }),
   leakFreeScenario('destroys a client that is not connected yet', async (t) => {
-    const resolver = t.resolver({ sentinels: [{ host: '127.0.0.1', port: 1 }] });
+    await t.cluster.stopSentinel(0);
+    const resolver = t.resolver({ sentinels: t.cluster.sentinels.slice(0, 1) });
     const client = await t.connect(resolver);
     const pending = client.command('SET', 'key', 'value');
     client.destroy();

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { hasManyLoopbacks } from '../cluster/network.ts';
 import { eventually } from '../eventually.ts';
 import type { Writer } from '../writer.ts';
 import type { Scenario } from './scenario.ts';
@@ -81,6 +82,8 @@ export const crashes: readonly Scenario[] = [
   },
   {
     title: 'the connections to a healthy master are silently dropped',
+    // With a single loopback address, the sentinels' connections would be dropped too.
+    skip: !hasManyLoopbacks,
     cluster: { proxied: true },
     run: async (t) => {
       const { client } = await t.start();

@@ -76,7 +76,8 @@ export function adapterConformance<
   for (const [group, scenarios] of Object.entries({ ...groups, credentials, stalls: stalls(options.seed) })) {
     if (options.scenarios === 'client' && resolverOnly.has(group)) continue;
     const supported = scenarios.filter(
-      ({ needs, brief }) =>
+      ({ needs, brief, skip }) =>
+        !skip &&
         (needs === undefined || options.capabilities?.[needs] !== false) &&
         (brief || options.scenarios !== 'brief'),
     );

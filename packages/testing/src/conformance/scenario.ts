@@ -25,6 +25,8 @@ export interface Scenario {
   readonly cluster?: ClusterOptions | undefined;
   /** The scenario is skipped for clients without this capability. */
   readonly needs?: 'pubSub' | 'blocking' | 'duplicate' | 'replicas' | 'stalls' | undefined;
+  /** Whether the system cannot run it. */
+  readonly skip?: boolean | undefined;
   /** Whether it also runs with `scenarios: 'brief'`. */
   readonly brief?: true | undefined;
   readonly run: (run: ScenarioRun) => Promise<void>;

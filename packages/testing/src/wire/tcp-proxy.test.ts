@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { eventually } from '../eventually.ts';
+import { startFakeNode } from '../fakes/fake-node.ts';
 import { expectNoLeaks, type HandleCounts, snapshotHandles } from '../leaks.ts';
 import { startProxy, type TcpProxy, type TcpProxyOptions } from './tcp-proxy.ts';
 
@@ -140,7 +141,9 @@ describe('TcpProxy', () => {
   });
 
   test("closes the client's connection when the server refuses", async () => {
-    const proxy = await start({ to: { host: '127.0.0.1', port: 1 } });
+    await using node = await startFakeNode();
+    const proxy = await start({ to: node });
+    await node.refuse();
     const client = await dial(proxy);
     await client.closed;
     expect(proxy.connections).toBe(0);

@@ -232,7 +232,8 @@ class ProxiedConnection {
   }
 
   #dial(): Socket {
-    const upstream = connect({ ...this.#proxy.to, allowHalfOpen: true, noDelay: true });
+    const { host, port } = this.#proxy.to;
+    const upstream = connect({ host, port, allowHalfOpen: true, noDelay: true });
     this.#watch(upstream);
     this.#pipes = [
       new Pipe(this.#client, upstream, this.#proxy),
