@@ -6,13 +6,22 @@ metadata:
   name: redis-start
 data:
   # Prints the host name of the current master. On the very first start no sentinel is running yet, and it is redis-0.
+  # It queries the pods by name, because the sentinel Service has no endpoints until a pod is ready.
   master.sh: |
+    query() { timeout 2 redis-cli -h "$1" -p 26379 --raw SENTINEL "$2" mymaster 2>/dev/null; }
+    views() {
+      for pod in redis-0.redis redis-1.redis redis-2.redis; do
+        epoch=$(query $pod MASTER | awk 'last == "config-epoch" { print } { last = $0 }')
+        [ -n "$epoch" ] && echo "$epoch $(query $pod GET-MASTER-ADDR-BY-NAME | head -n 1)"
+      done
+    }
+    # A sentinel that was down may have missed a failover. So a node with data waits for two, and the later epoch wins.
     while :; do
-      master=$(timeout 2 redis-cli -h sentinel -p 26379 --raw SENTINEL GET-MASTER-ADDR-BY-NAME mymaster 2>/dev/null | head -n 1)
-      case $master in *.redis) echo "$master" && exit ;; esac
-      [ -e /data/started ] || { echo redis-0.redis && exit; }
+      set -- $(views | grep '\.redis$' | sort -rn | cut -d ' ' -f 2)
+      [ $# -ge 2 ] || [ ! -e /data/started ] && break
       sleep 1
     done
+    echo "${1:-redis-0.redis}"
   redis.sh: |
     me=$(hostname).redis
     master=$(sh /start/master.sh)
@@ -21,6 +30,7 @@ data:
     # appendonly: a master that restarts before the failover overwrites its replicas with what it has on disk.
     # repl-diskless-sync-delay: a new master refuses writes until a replica has synchronized. Use 0 only with appendonly.
     # repl-backlog-size: a replica that was briefly disconnected can continue without a full synchronization.
+    #   The backlog counts towards maxmemory.
     exec redis-server --dir /data --protected-mode no \
       --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb \
       --replica-announce-ip "$me" --min-replicas-to-write 1 --min-replicas-max-lag 10 "$@"
@@ -37,6 +47,10 @@ data:
     sentinel failover-timeout mymaster 30000
     END
     exec redis-server /data/sentinel.conf --sentinel
+  # Succeeds if the node has loaded its data, and is the master or has synchronized with it.
+  synchronized.sh: |
+    info=$(redis-cli -p 6379 INFO)
+    echo "$info" | grep -q '^loading:0' && echo "$info" | grep -qE '^(role:master|master_link_status:up)'
   # The preStop hook of both containers. It fails over if this pod is the master, and waits for the end. The sentinel of
   # another pod leads, which keeps the pause short. This pod's sentinel is the fallback.
   stop.sh: |
@@ -49,11 +63,18 @@ data:
     done)
     for _ in $(seq 25); do
       state=$(timeout 2 redis-cli ${leader:=$own} --raw SENTINEL MASTER mymaster)
-      if ! echo "$state" | grep -q failover_in_progress; then
+      if [ -z "$state" ]; then
+        # No reply is no proof of a failover, so only a replica may stop.
+        timeout 2 redis-cli -p 6379 ROLE | grep -qx slave && exit 0
+      elif ! echo "$state" | grep -q failover_in_progress; then
         echo "$state" | grep -qxF "$me" || exit 0
+        # Sentinel would also promote a replica that is still synchronizing, however old its data is.
+        timeout 2 redis-cli -p 6379 INFO replication | grep -q state=online || { sleep 1 && continue; }
         # A ping or a write after the promotion would put the other replica ahead of the new master, and cause a full
-        # synchronization. The pipe sends the pause as soon as the failover is accepted.
-        timeout 2 redis-cli -p 6379 CONFIG SET repl-ping-replica-period 86400
+        # synchronization. From 1000000 plus the original period, `switchmaster repair` can restore the original.
+        period=$(timeout 2 redis-cli -p 6379 --raw CONFIG GET repl-ping-replica-period | tail -n 1)
+        [ "$period" -lt 1000000 ] && timeout 2 redis-cli -p 6379 CONFIG SET repl-ping-replica-period $((1000000 + period))
+        # The pipe sends the pause as soon as the failover is accepted.
         timeout 2 redis-cli $leader SENTINEL FAILOVER mymaster |
           { grep -qx OK && echo CLIENT PAUSE 2000 WRITE; } | timeout 3 redis-cli -p 6379
       fi
@@ -97,6 +118,9 @@ metadata:
 spec:
   serviceName: redis
   replicas: 3
+  # Otherwise, after all pods have stopped, redis-0 would wait for a master that starts only when redis-0 is ready.
+  # Updates still replace one pod at a time.
+  podManagementPolicy: Parallel
   selector:
     matchLabels: { app: redis }
   template:
@@ -118,6 +142,12 @@ spec:
           ports: [{ containerPort: 6379 }]
           lifecycle:
             preStop: { exec: { command: [sh, /start/stop.sh] } }
+          # Holds a rolling update or a drain until this node has the data. A readiness probe would also fail on both
+          # replicas when the master crashes, and leave the sentinel Service without endpoints.
+          startupProbe:
+            exec: { command: [sh, /start/synchronized.sh] }
+            timeoutSeconds: 5
+            failureThreshold: 8640 # one day, after which Kubernetes restarts the container
           volumeMounts:
             - { name: start, mountPath: /start }
             - { name: data, mountPath: /data, subPath: redis }

@@ -1,19 +1,32 @@
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
-import { startCluster } from '@switchmaster/testing';
+import { type Address, eventually, startCluster } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { at } from './support.ts';
 
 const manifest = await readFile(new URL('../../../docs/kubernetes/redis.yaml', import.meta.url), 'utf8');
-const hook = /stop\.sh: \|\n((?: {4}.*\n)+)/.exec(manifest)?.[1] ?? 'exit 1';
+const script = (name: string): string =>
+  new RegExp(`${name}\\.sh: \\|\\n((?: {4}.*\\n)+)`).exec(manifest)?.[1] ?? 'exit 2';
+const hook = script('stop');
+const sh = async (text: string): Promise<string> => (await promisify(execFile)('sh', ['-c', text])).stdout;
+const isLinux = process.platform === 'linux';
 
-it.runIf(process.platform === 'linux').each([
-  { sentinels: 2, leader: "another pod's sentinel" },
-  { sentinels: 1, leader: 'its own sentinel if there is no other' },
+/** All nodes share one host here, so the port identifies the pod. */
+function inPod(text: string, name: string, node: Address, sentinel: Address): string {
+  return text
+    .replace('$(hostname).redis', String(node.port))
+    .replaceAll('-p 6379', `-h ${node.host} -p ${node.port}`)
+    .replaceAll('-p 26379', `-h ${sentinel.host} -p ${sentinel.port}`)
+    .replaceAll('mymaster', name);
+}
+
+it.runIf(isLinux).each([
+  { sentinels: 2, period: 7, leader: "another pod's sentinel" },
+  { sentinels: 1, period: 1_000_007, leader: 'its own sentinel if there is no other' },
 ])(
   "the manifest's preStop hook fails over only in the master's pod, at $leader, and waits for the end",
-  async ({ sentinels }) => {
+  async ({ sentinels, period }) => {
     await using cluster = await startCluster({ replicas: 1, sentinels });
     const sentinel = at(cluster.sentinelHandles, 0);
     const leader = at(cluster.sentinelHandles, sentinels - 1);
@@ -24,16 +37,9 @@ it.runIf(process.platform === 'linux').each([
       cluster.nodes.filter((node) => node !== old),
       0,
     );
-    // All nodes share one host here, so the port identifies the pod.
     const runInPodOf = (port: number): Promise<unknown> =>
-      promisify(execFile)('sh', [
-        '-c',
-        hook
-          .replace('$(hostname).redis', String(port))
-          .replaceAll('-p 6379', `-h ${old.host} -p ${port}`)
-          .replaceAll('-p 26379', `-h ${sentinel.host} -p ${sentinel.port}`)
-          .replaceAll('mymaster', cluster.name),
-      ]);
+      sh(inPod(hook, cluster.name, { host: old.host, port }, sentinel));
+    await old.command('CONFIG', 'SET', 'repl-ping-replica-period', period);
 
     const pauses = async (): Promise<number> =>
       JSON.stringify(await old.command('SLOWLOG', 'GET', 10_000)).split('"PAUSE","2000","WRITE"').length - 1;
@@ -51,5 +57,74 @@ it.runIf(process.platform === 'linux').each([
     // Only the container whose failover was accepted pauses writes.
     expect(await pauses()).toBe(1);
     expect(leader.process.logTail(100)).toContain('+promoted-slave');
+    expect(await old.command('CONFIG', 'GET', 'repl-ping-replica-period')).toContain('1000007');
   },
 );
+
+it.runIf(isLinux)(
+  'a replica that is still synchronizing is not ready, and the hook does not promote it',
+  async () => {
+    await using cluster = await startCluster({ replicas: 1, sentinels: 1 });
+    const [master, replica] = [at(cluster.nodes, 0), at(cluster.nodes, 1)];
+    const sentinel = at(cluster.sentinelHandles, 0);
+    const probe = (node: Address): Promise<string> =>
+      sh(inPod(script('synchronized'), cluster.name, node, sentinel));
+    await master.command('CONFIG', 'SET', 'repl-diskless-sync', 'yes');
+    await master.command('CONFIG', 'SET', 'repl-diskless-sync-delay', 600);
+    // The replica gets a new replication ID, and so needs a full synchronization.
+    await replica.command('REPLICAOF', 'NO', 'ONE');
+    await replica.command('REPLICAOF', master.host, master.port);
+    await eventually(async () => expect(await master.command('INFO')).toContain('state=wait_bgsave'));
+
+    await probe(master);
+    await expect(probe(replica)).rejects.toMatchObject({ code: 1 });
+    await sh(inPod(hook.replace('seq 25', 'seq 1'), cluster.name, master, sentinel));
+    expect(sentinel.process.logTail(100)).not.toContain('+try-failover');
+
+    await master.command('CONFIG', 'SET', 'repl-diskless-sync-delay', 0);
+    await eventually(() => probe(replica));
+  },
+);
+
+it.runIf(isLinux).each([
+  { role: 'master', retries: 25 },
+  { role: 'slave', retries: 0 },
+])('if no sentinel replies, the hook of a $role retries $retries times', async ({ role, retries }) => {
+  const fakes = `timeout() { case $* in *ROLE) echo ${role} ;; esac; }; sleep() { printf .; }`;
+  expect(await sh(`${fakes}\n${hook}`)).toHaveLength(retries);
+});
+
+it.runIf(isLinux)('a master that is still loading its data is not ready', async () => {
+  const probe = script('synchronized').replace(
+    'redis-cli -p 6379 INFO',
+    String.raw`printf 'loading:1\r\nasync_loading:0\r\nrole:master\r\n'`,
+  );
+  await expect(sh(probe)).rejects.toMatchObject({ code: 1 });
+});
+
+// Each view is the config epoch and the master of one running sentinel.
+it.runIf(isLinux).each([
+  { hasData: false, views: [], result: 'redis-0.redis' },
+  { hasData: false, views: ['1 redis-2'], result: 'redis-2.redis' },
+  { hasData: true, views: [], result: 'waits' },
+  { hasData: true, views: ['0 redis-0'], result: 'waits' },
+  { hasData: true, views: ['9 redis-0', '10 redis-2'], result: 'redis-2.redis' },
+  { hasData: true, views: ['1 redis-2', '2 redis-1', '1 redis-2'], result: 'redis-1.redis' },
+])('master.sh with data: $hasData and the views $views: $result', async ({ hasData, views, result }) => {
+  const replies = views.map((view, pod) => {
+    const [epoch, master] = view.split(' ');
+    return `redis-${pod}*MASTER) echo config-epoch; echo ${epoch} ;; redis-${pod}*) echo ${master}.redis ;;`;
+  });
+  const text = script('master')
+    .replace(/query\(\) .*/, () => `query() { case $1$2 in ${replies.join(' ')} esac; }`)
+    .replace('/data/started', hasData ? '/' : "''")
+    .replace('sleep 1', 'echo waits && exit');
+  expect(await sh(text)).toBe(`${result}\n`);
+});
+
+it('all Helm values that remove the sync delay also enable the append-only file', async () => {
+  const page = await readFile(new URL('../../../docs/kubernetes.md', import.meta.url), 'utf8');
+  const blocks = page.split('```').filter((block) => /^yaml.*repl-diskless-sync-delay/s.test(block));
+  expect(blocks).toHaveLength(3);
+  for (const block of blocks) expect(block).toMatch(/^ +appendonly( yes|: 'yes')/m);
+});

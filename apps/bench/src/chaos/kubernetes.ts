@@ -5,10 +5,13 @@ import { formatCount } from '../util/numbers.ts';
 import { listOption, parseCommandLine } from '../util/options.ts';
 import type { ClientStats } from './client-host.ts';
 import { ClientProcess } from './client-process.ts';
-import { drainWithAbortedFailover, drainWithHook } from './kubernetes-hook.ts';
+import * as manifest from './manifest-scenarios.ts';
+import { ManifestSet } from './manifest-set.ts';
 
-interface Scenario {
-  readonly run: (set: RedisStatefulSet, network: PodNetwork) => Promise<void>;
+type StatefulSet = RedisStatefulSet | ManifestSet;
+
+interface Scenario<Pods extends StatefulSet> {
+  readonly run: (set: Pods, network: PodNetwork) => Promise<void>;
   /** Whether the master is replaced gracefully, so that no write of a switchmaster client may be lost or fail. */
   readonly isPlanned: boolean;
 }
@@ -19,7 +22,7 @@ const writesPerSecond = 100;
 /** Replication is asynchronous, so the last writes can vanish with the master. */
 const maxLostInCrash = 5;
 
-const scenarios: Readonly<Record<string, Scenario>> = {
+const chartScenarios: Readonly<Record<string, Scenario<RedisStatefulSet>>> = {
   'rolling-restart': {
     isPlanned: true,
     run: async (set) => {
@@ -34,8 +37,6 @@ const scenarios: Readonly<Record<string, Scenario>> = {
     },
   },
   drain: { isPlanned: true, run: (set) => set.deletePod(0) },
-  'manifest-hook': { isPlanned: true, run: drainWithHook },
-  'aborted-failover': { isPlanned: true, run: drainWithAbortedFailover },
   'vanishing-node': {
     isPlanned: false,
     run: async (set, network) => {
@@ -44,6 +45,13 @@ const scenarios: Readonly<Record<string, Scenario>> = {
       network.removeRecord(pod);
     },
   },
+};
+
+const manifestScenarios: Readonly<Record<string, Scenario<ManifestSet>>> = {
+  'manifest-hook': { isPlanned: true, run: manifest.drain },
+  'aborted-failover': { isPlanned: true, run: manifest.drainWithAbortedFailover },
+  'manifest-update': { isPlanned: true, run: manifest.rollingUpdate },
+  'manifest-cold-start': { isPlanned: false, run: manifest.crashAndColdStart },
 };
 
 /** The client spec for each row of the table. */
@@ -55,7 +63,7 @@ const ourClients = {
 };
 const clients = { ...ourClients, 'plain ioredis': 'ioredis6', 'plain node-redis': 'node-redis6' };
 
-const scenarioNames = Object.keys(scenarios);
+const scenarioNames = Object.keys({ ...chartScenarios, ...manifestScenarios });
 const options = parseCommandLine(
   new Command('chaos kubernetes')
     .description(
@@ -69,10 +77,16 @@ const options = parseCommandLine(
 const [script = '', ...args] = process.argv.slice(1);
 const network = await PodNetwork.start(await enterSandbox([script, 'chaos', 'kubernetes', ...args]));
 const columns: (readonly ClientStats[])[] = [];
-for (const [name, scenario] of Object.entries(scenarios)) {
-  if (!options.scenario.includes(name)) continue;
+for (const name of options.scenario) {
   process.stderr.write(`Running ${name}…\n`);
-  const results = await runScenario(name, scenario);
+  const [ofChart, ofManifest] = [chartScenarios[name], manifestScenarios[name]];
+  if (ofChart) record(ofChart, await runScenario(name, ofChart, RedisStatefulSet.start(network, name)));
+  if (ofManifest) record(ofManifest, await runScenario(name, ofManifest, ManifestSet.start(network)));
+}
+process.stdout.write(formatTable());
+network[Symbol.dispose]();
+
+function record(scenario: { isPlanned: boolean }, results: readonly ClientStats[]): void {
   columns.push(results);
   for (const { client, stats } of results) {
     if (stats.failed > 0) process.stderr.write(`  ${client}: ${stats.errors.slice(0, 3).join('; ')}\n`);
@@ -80,11 +94,13 @@ for (const [name, scenario] of Object.entries(scenarios)) {
     if (client in ourClients && (isTooLossy || stats.hung > 0)) process.exitCode = 1;
   }
 }
-process.stdout.write(formatTable());
-network[Symbol.dispose]();
 
-async function runScenario(name: string, { run }: Scenario): Promise<ClientStats[]> {
-  await using set = await RedisStatefulSet.start(network, name);
+async function runScenario<Pods extends StatefulSet>(
+  name: string,
+  { run }: Scenario<Pods>,
+  starting: Promise<Pods>,
+): Promise<ClientStats[]> {
+  await using set = await starting;
   const app = await network.createPod(`${name}-app`, { dnsLagMs });
   const deployment = { name: set.name, sentinels: [set.service], address: await set.master() };
   // One process per client, so that one client cannot stall another.

@@ -1,0 +1,117 @@
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { type Address, connectRedis, eventually, serverBinary } from '@switchmaster/testing';
+import type { Pod, PodNetwork } from '@switchmaster/testing/kubernetes';
+
+const manifest = readFileSync(new URL('../../../../docs/kubernetes/redis.yaml', import.meta.url), 'utf8')
+  .replaceAll('$(hostname)', '$POD')
+  .replaceAll('/start/', '../')
+  .replaceAll('/data', '.')
+  .replaceAll('redis-server', serverBinary());
+const ports = { redis: 6379, sentinel: 26_379 };
+const containers = ['redis', 'sentinel'] as const;
+type Container = (typeof containers)[number];
+export const ordinals: readonly number[] = [0, 1, 2];
+const wait = { timeoutMs: 90_000, intervalMs: 500 };
+
+/** Runs the scripts, probes and hooks of docs/kubernetes/redis.yaml in simulated pods, as Kubernetes would. */
+export class ManifestSet implements AsyncDisposable {
+  readonly name: string = 'mymaster';
+  readonly service: Address;
+  readonly #network: PodNetwork;
+  readonly #folder: string;
+  readonly #pods = new Map<number, Pod>();
+  readonly #ready = new Set<Pod>();
+
+  private constructor(network: PodNetwork) {
+    this.#network = network;
+    this.#folder = mkdtempSync(join(network.folder, 'manifest-'));
+    this.service = { host: network.createService('sentinel', () => [...this.#ready]), port: ports.sentinel };
+    for (const [, name = '', text = ''] of manifest.matchAll(/(\w+\.sh): \|\n((?: {4}.*\n)+)/g))
+      writeFileSync(join(this.#folder, name), text.replaceAll(/^ {4}/gm, ''));
+  }
+
+  /** Resolves when a failover would work. */
+  static async start(network: PodNetwork): Promise<ManifestSet> {
+    const set = new ManifestSet(network);
+    await set.startAll();
+    for (const n of ordinals) {
+      await set.waitFor(n, 'sentinel', 'SENTINEL CKQUORUM mymaster', /OK 3/);
+      await set.waitFor(n, 'sentinel', 'SENTINEL REPLICAS mymaster', /(master-link-status,ok.*){2}/);
+    }
+    return set;
+  }
+
+  async startAll(): Promise<void> {
+    if (manifest.includes('podManagementPolicy: Parallel'))
+      await Promise.all(ordinals.map((n) => this.startPod(n)));
+    else for (const n of ordinals) await this.startPod(n);
+  }
+
+  /** Resolves when the pod is ready. */
+  async startPod(n: number): Promise<void> {
+    const pod = await this.#network.createPod(`redis-${n}.redis`);
+    this.#pods.set(n, pod);
+    for (const container of containers) pod.run(...this.#enter(n, container), 'sh', `../${container}.sh`);
+    for (const kind of ['startup', 'readiness'] as const) await eventually(() => this.probe(n, kind), wait);
+    this.#ready.add(pod);
+  }
+
+  /** Rejects if a probe of this kind fails. */
+  async probe(n: number, kind: 'startup' | 'readiness'): Promise<void> {
+    for (const [, list = ''] of manifest.matchAll(new RegExp(`${kind}Probe:\\s+exec.*\\[(.*)\\]`, 'g')))
+      await this.#exec(n, 'redis', list.replaceAll(',', ''));
+  }
+
+  /** Only `terminate` runs the hooks. */
+  async stopPod(n: number, how: 'terminate' | 'vanish'): Promise<void> {
+    const pod = this.#pod(n);
+    this.#ready.delete(pod);
+    if (how === 'terminate') await Promise.all(containers.map((one) => this.#exec(n, one, 'sh ../stop.sh')));
+    this.#pods.delete(n);
+    await pod[how]();
+    this.#network.removeRecord(pod);
+  }
+
+  /** Rejects unless the running sentinels agree on a running master. */
+  async master(): Promise<Address> {
+    const query = 'SENTINEL GET-MASTER-ADDR-BY-NAME mymaster';
+    const views = new Set(
+      await Promise.all([...this.#pods.keys()].map((n) => this.send(n, 'sentinel', query))),
+    );
+    if (views.size > 1) throw new Error(`The sentinels disagree: ${[...views].join(' and ')}`);
+    return { host: this.#pod(Number(/\d/.exec([...views].join()))).ip, port: ports.redis };
+  }
+
+  async send(n: number, container: Container, command: string): Promise<string> {
+    using client = await connectRedis({ host: this.#pod(n).ip, port: ports[container], timeoutMs: 5000 });
+    return JSON.stringify(await client.command(...command.split(' '))).replaceAll('"', '');
+  }
+
+  async waitFor(n: number, container: Container, command: string, reply: RegExp): Promise<void> {
+    await eventually(async () => assert.match(await this.send(n, container, command), reply), wait);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all([...this.#pods.keys()].map((n) => this.stopPod(n, 'vanish')));
+  }
+
+  #pod(n: number): Pod {
+    return this.#pods.get(n) ?? assert.fail(`redis-${n} is not running.`);
+  }
+
+  /** A command that runs its arguments in a container's volume. */
+  #enter(n: number, container: Container): string[] {
+    const volume = join(this.#folder, `${container}-${n}`);
+    mkdirSync(volume, { recursive: true });
+    return ['env', '-C', volume, `POD=redis-${n}`];
+  }
+
+  async #exec(n: number, container: Container, line: string): Promise<void> {
+    const [program = '', ...args] = [...this.#pod(n).exec, ...this.#enter(n, container)];
+    await promisify(execFile)(program, [...args, 'sh', '-c', line]);
+  }
+}
