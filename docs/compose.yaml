@@ -8,9 +8,19 @@
 # them and on the host. A test runs the server commands of this file, but not under Docker.
 name: switchmaster
 
+# Sentinel saves each node's role in redis.conf. A --replicaof flag would reset the role at every start.
+# appendonly, repl-diskless-sync-delay and repl-backlog-size belong together: see production.md#persistence.
+# There is no restart policy, so that a crashed master stays down until the failover is over.
 x-node: &node
   image: redis:8
   network_mode: service:network
+  command:
+    - sh
+    - -c
+    - |
+      test -f redis.conf || echo "$$INITIAL_CONFIG" > redis.conf
+      exec redis-server redis.conf --port $$PORT --bind 0.0.0.0 --protected-mode no \
+        --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb
 
 x-sentinel: &sentinel
   <<: *node
@@ -38,25 +48,15 @@ services:
       - 127.0.0.1:6381-6383:6381-6383
       - 127.0.0.1:26379-26381:26379-26381
 
-  # appendonly: a master that restarts before the failover keeps its writes. Otherwise, its replicas lose them too.
-  # repl-diskless-sync-delay: a full sync starts at once, not after five seconds. Never set it to 0 without appendonly.
-  # repl-backlog-size: a replica that has missed less than this can catch up without a full sync.
-  # There is no restart policy, so that a crashed master stays down until the failover is over.
   redis-1:
     <<: *node
-    command: >-
-      redis-server --port 6381 --bind 0.0.0.0 --protected-mode no
-      --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb
+    environment: { PORT: 6381 }
   redis-2:
     <<: *node
-    command: >-
-      redis-server --port 6382 --bind 0.0.0.0 --protected-mode no --replicaof 127.0.0.1 6381
-      --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb
+    environment: { PORT: 6382, INITIAL_CONFIG: replicaof 127.0.0.1 6381 }
   redis-3:
     <<: *node
-    command: >-
-      redis-server --port 6383 --bind 0.0.0.0 --protected-mode no --replicaof 127.0.0.1 6381
-      --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb
+    environment: { PORT: 6383, INITIAL_CONFIG: replicaof 127.0.0.1 6381 }
 
   sentinel-1:
     <<: *sentinel

@@ -10,8 +10,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 
 interface Service {
-  readonly command: string | readonly string[];
-  readonly environment?: Readonly<Record<string, number>>;
+  readonly command: readonly string[];
+  readonly environment?: Readonly<Record<string, number | string>>;
   readonly network_mode?: string;
 }
 
@@ -29,7 +29,7 @@ test.skipIf(!compose)('Docker Compose accepts the file', () => {
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
 });
 
-test('the servers of the Compose file run the first example of the README, and fail over', async () => {
+test('the servers of the Compose file run the first example of the README, fail over, and keep their roles in a restart', async () => {
   const documented = ['6381', '6382', '6383', '26379', '26380', '26381'];
   const ports = await freePorts(documented.length);
   const [masterPort, , , sentinelPort = 0] = ports;
@@ -46,7 +46,8 @@ test('the servers of the Compose file run the first example of the README, and f
 
   const folder = await mkdtemp(join(tmpdir(), 'switchmaster-compose-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  await Promise.all(servers.map(([name, service]) => start(service, join(folder, name))));
+  const up = () => Promise.all(servers.map(([name, service]) => start(service, join(folder, name))));
+  const stops = await up();
 
   using sentinel = await eventually(() => connectRedis({ host: '127.0.0.1', port: sentinelPort }));
   const query = (subcommand: string): Promise<unknown> =>
@@ -66,20 +67,28 @@ test('the servers of the Compose file run the first example of the README, and f
   });
   using promoted = await connectRedis({ host: '127.0.0.1', port });
   expect(await promoted.command('SET', 'key', 'value')).toBe('OK');
+
+  await Promise.all(stops.map((stop) => stop()));
+  await up();
+  using restarted = await eventually(() => connectRedis({ host: '127.0.0.1', port }));
+  expect(await restarted.command('ROLE')).toContain('master');
+  expect(await eventually(() => restarted.command('GET', 'key'))).toBe('value');
 });
 
-/** Runs a service's command as a local process, until the test ends. */
-async function start({ command, environment = {} }: Service, cwd: string): Promise<void> {
-  await mkdir(cwd);
-  const [program = '', ...args] = typeof command === 'string' ? command.split(' ') : command;
+/** Runs a service's command as a local process, until the test ends or the returned function is called. */
+async function start({ command, environment = {} }: Service, cwd: string): Promise<() => Promise<void>> {
+  await mkdir(cwd, { recursive: true });
+  const [program = '', ...args] = command;
   const variables = Object.entries(environment).map(([name, value]) => [name, String(value)] as const);
   const env = { ...process.env, ...Object.fromEntries(variables) };
   const server = spawn(program, args, { cwd, env, stdio: 'ignore' });
   const exited = once(server, 'exit');
-  onTestFinished(async () => {
+  const stop = async (): Promise<void> => {
     server.kill('SIGKILL');
     await exited;
-  });
+  };
+  onTestFinished(stop);
+  return stop;
 }
 
 async function freePorts(count: number): Promise<number[]> {
