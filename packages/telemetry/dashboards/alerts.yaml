@@ -22,21 +22,35 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} cannot reach a majority of the sentinels of {{ $labels.master_name }}. Check the sentinels and the network.'
       - alert: RedisStaleMaster
-        expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_stale_master_seconds) > 15 and max without (instance, pod, container, endpoint, master_address, phase, reason) (changes(switchmaster_stale_master_seconds[3m])) > 0
+        expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_stale_master_seconds > 15 and changes(switchmaster_stale_master_seconds[3m]) > 0)
         labels: { severity: warning }
         annotations:
           summary: 'A replaced master of {{ $labels.master_name }} has not been demoted. Writes that it accepts will be lost.'
+      # The next two rules use the last result of each process that saw a failover within the last hour, even if that process
+      # has stopped or restarted since. A process that started later reports 0, and does not count.
       - alert: RedisWritesLost
-        expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_lost_bytes) > 0 and max without (instance, pod, container, endpoint, master_address, phase, reason) (increase(switchmaster_switches_total{reason!="discovery"}[1h])) > 0
+        expr: |
+          max without (instance, pod, container, endpoint, master_address, phase, reason) (
+            last_over_time((switchmaster_lost_bytes and ignoring (reason) switchmaster_switches_total{reason!="discovery"} > 0)[1h:15s]) > 0
+            and ignoring (reason) increase(switchmaster_switches_total{reason!="discovery"}[1h]) > 0
+          )
         labels: { severity: warning }
         annotations:
-          summary: 'The last failover of {{ $labels.master_name }} lost {{ $value | humanize }}B of writes.'
+          summary: 'A recent failover of {{ $labels.master_name }} lost {{ $value | humanize }}B of writes.'
       - alert: RedisWritesPossiblyLost
         # Only NaN, which means unknown, fails the comparison.
-        expr: (max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_lost_bytes) >= bool 0) == 0 and max without (instance, pod, container, endpoint, master_address, phase, reason) (increase(switchmaster_switches_total{reason!="discovery"}[1h])) > 0
+        expr: |
+          max without (instance, pod, container, endpoint, master_address, phase, reason) (
+            (last_over_time((switchmaster_lost_bytes and ignoring (reason) switchmaster_switches_total{reason!="discovery"} > 0)[1h:15s]) >= bool 0) == 0
+            and ignoring (reason) increase(switchmaster_switches_total{reason!="discovery"}[1h]) > 0
+          )
         labels: { severity: warning }
         annotations:
-          summary: 'The last failover or restart of {{ $labels.master_name }} may have lost writes.'
+          summary: 'A recent failover or restart of {{ $labels.master_name }} may have lost writes. A clean restart from an append-only file also fires this alert.'
+          description: >-
+            A restart lost nothing if switchmaster_switches_total rose only with reason="restart", and the master's log has
+            "ready to exit, bye bye" just before the restart and "DB loaded from append only file" after it.
+            Otherwise, check the latest writes.
       - alert: RedisWithoutReplica
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_replicas) == 0
         for: 5m

@@ -1,0 +1,140 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, onTestFinished, test } from 'vitest';
+
+const promtool = process.env['PROMTOOL'] ?? 'promtool';
+const hasPromtool = spawnSync(promtool, ['--version']).status === 0;
+const rules = fileURLToPath(new URL('../dashboards/alerts.yaml', import.meta.url));
+
+/** The value of a series from each minute on. */
+type Steps = Readonly<Record<number, number | 'stale'>>;
+/** The series of one process. */
+type Instance = Readonly<Record<string, Steps>>;
+/** The processes of each job. Every job is a deployment with the same master name. */
+type Jobs = Readonly<Record<string, readonly Instance[]>>;
+
+const switches = 'switchmaster_switches_total{reason="promotion"}';
+const failover = { [switches]: { 0: 0, 5: 1 } };
+const losing = (bytes: number): Instance => ({ ...failover, switchmaster_lost_bytes: { 0: 0, 5: bytes } });
+
+/** For each alert, a fault at minute 5. Only a process that was running then reports a past event. */
+const faults: readonly [alert: string, atMinute: number, kind: 'state' | 'event', witness: Instance][] = [
+  ['RedisWithoutMaster', 8, 'state', { switchmaster_master: { 0: 1, 5: 0 } }],
+  ['RedisTrafficHeld', 8, 'state', { 'switchmaster_phase{phase="holding"}': { 0: 0, 5: 1 } }],
+  ['RedisSentinelMinority', 8, 'state', { switchmaster_minority: { 0: 0, 5: 1 } }],
+  ['RedisStaleMaster', 8, 'state', { switchmaster_stale_master_seconds: { 0: 0, 5: 20, 6: 80, 7: 140 } }],
+  ['RedisWritesLost', 60, 'event', losing(4000)],
+  ['RedisWritesPossiblyLost', 60, 'event', losing(NaN)],
+  ['RedisWithoutReplica', 12, 'state', { switchmaster_replicas: { 0: 1, 5: 0 } }],
+  ['RedisFailover', 8, 'event', failover],
+];
+
+test('every rule has a fault', () => {
+  expect(readFileSync(rules, 'utf8').match(/(?<=alert: )\w+/g)).toEqual(faults.map(([alert]) => alert));
+});
+
+// `.ci/run` installs promtool. Elsewhere this runs if promtool is installed.
+describe.runIf(hasPromtool).each([15, 60])('at a scrape interval of %i s', (everySeconds) => {
+  test.each(faults)(
+    '%s fires only for the fault, while processes start and stop',
+    (alert, minute, kind, witness) => {
+      const healthy = mapSteps(witness, (steps) => ({ 0: steps[0] ?? 0 }));
+      // Every series of a new process starts at 0.
+      const starting = mapSteps(witness, () => ({ 6: 0 }));
+      const stopping = from(7, 'stale', witness);
+      const firing = {
+        alone: [witness],
+        several: [witness, starting, stopping, from(3, 'stale', healthy)],
+        ...(kind === 'event' && { replaced: [stopping, starting], restarted: [from(7, 0, witness)] }),
+      };
+      expect(
+        checkAlert(alert, minute, firing, {
+          healthy: [healthy, starting, from(7, 'stale', healthy)],
+          ...(kind === 'state' && { recovered: [stopping, healthy] }),
+        }),
+      ).toContain('SUCCESS');
+      expect(checkAlert(alert, kind === 'event' ? 7 : minute - 1, { alone: [witness] }, {})).toContain(
+        'SUCCESS',
+      );
+    },
+  );
+
+  test.each([
+    ['RedisWritesLost', 4000],
+    ['RedisWritesPossiblyLost', NaN],
+  ])('%s ends after an hour or a result of 0, and ignores the results of other processes', (alert, bytes) => {
+    const later = (lost: Steps): Instance => ({ [switches]: { 0: 0, 50: 1 }, switchmaster_lost_bytes: lost });
+    expect(
+      checkAlert(
+        alert,
+        67,
+        { mixed: [later({ 0: 0, 50: bytes }), later({ 0: 0 })] },
+        {
+          expired: [losing(bytes), later({ 0: 0 })],
+          corrected: [later({ 0: 0, 50: bytes, 52: 0 })],
+        },
+      ),
+    ).toContain('SUCCESS');
+  });
+
+  test('RedisStaleMaster does not fire again when a process restarts', () => {
+    const witness = { switchmaster_stale_master_seconds: { 0: 0, 1: 20 } };
+    expect(checkAlert('RedisStaleMaster', 8, {}, { demoted: [witness, from(7, 0, witness)] })).toContain(
+      'SUCCESS',
+    );
+  });
+
+  function checkAlert(alert: string, minute: number, firing: Jobs, silent: Jobs): string {
+    const input_series = Object.entries({ ...firing, ...silent }).flatMap(([job, instances]) =>
+      instances.flatMap((instance, i) =>
+        Object.entries(instance).map(([name, steps]) => ({
+          series: withLabels(
+            name,
+            `master_name="mymaster",job="${job}",instance="app-${i}:9100",pod="app-${i}"`,
+          ),
+          values: scraped(steps, everySeconds, minute),
+        })),
+      ),
+    );
+    const check = {
+      expr: `count by (job) (ALERTS{alertname="${alert}",alertstate="firing"})`,
+      eval_time: `${minute}m`,
+      exp_samples: Object.keys(firing).map((job) => ({ labels: `{job="${job}"}`, value: 1 })),
+    };
+    return runPromtool({ interval: `${everySeconds}s`, input_series, promql_expr_test: [check] });
+  }
+});
+
+function mapSteps(instance: Instance, map: (steps: Steps) => Steps): Instance {
+  return Object.fromEntries(Object.entries(instance).map(([name, steps]) => [name, map(steps)]));
+}
+
+/** The process stops (`stale`) or restarts at the same address (0). */
+function from(minute: number, value: 0 | 'stale', instance: Instance): Instance {
+  return mapSteps(instance, (steps) => ({ ...steps, [minute]: value }));
+}
+
+/** Expands steps into one value per scrape, in promtool's notation. */
+function scraped(steps: Steps, everySeconds: number, minutes: number): string {
+  const times = Array.from({ length: (minutes * 60) / everySeconds + 1 }, (_, i) => (i * everySeconds) / 60);
+  return times
+    .map((minute) => Object.entries(steps).findLast(([since]) => Number(since) <= minute)?.[1] ?? 'stale')
+    .join(' ');
+}
+
+function withLabels(series: string, targetLabels: string): string {
+  const [metric, labels = ''] = series.split(/[{}]/);
+  return `${metric}{${[targetLabels, labels].filter(Boolean).join(',')}}`;
+}
+
+function runPromtool(group: object): string {
+  const folder = mkdtempSync(join(tmpdir(), 'switchmaster-alerts-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'tests.yaml');
+  writeFileSync(file, JSON.stringify({ rule_files: [rules], evaluation_interval: '15s', tests: [group] }));
+  const { stdout, stderr } = spawnSync(promtool, ['test', 'rules', file], { encoding: 'utf8' });
+  return `${stdout}${stderr}`;
+}
