@@ -3,20 +3,15 @@
 const commands: Readonly<Record<string, () => Promise<unknown>>> = {
   demo: () => import('./demo/main.ts'),
   bench: () => import('./benchmark/main.ts'),
-  'bench proxy': () => import('./benchmark/proxy.ts'),
   chaos: () => import('./chaos/main.ts'),
   'chaos busy': () => import('./chaos/busy.ts'),
-  'chaos stalls': () => import('./chaos/stalls.ts'),
   'chaos starts': () => import('./chaos/starts.ts'),
   'chaos lossless': () => import('./chaos/lossless.ts'),
   'chaos planned': () => import('./chaos/planned.ts'),
   'chaos kubernetes': () => import('./chaos/kubernetes.ts'),
-  'chaos partition': () => import('./chaos/partition.ts'),
   'chaos durable': () => import('./chaos/durable.ts'),
   'chaos guard': () => import('./chaos/guard.ts'),
   'chaos differential': () => import('./chaos/differential.ts'),
-  // Former name of `chaos differential`.
-  'chaos twins': () => import('./chaos/differential.ts'),
 };
 
 const [command = '', subcommand = ''] = process.argv.slice(2);

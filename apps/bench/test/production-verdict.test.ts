@@ -20,7 +20,7 @@ function app(client: Partial<ClientOutcome> = {}, rest: Partial<ProcessOutcome> 
 }
 
 function round(kind: FaultKind, ...processes: ProcessOutcome[]): RoundResult {
-  return { round: planRound(kind, 1, false), faultAt: 0, serverEvents: [], processes };
+  return { round: planRound(kind, 1), faultAt: 0, serverEvents: [], processes };
 }
 
 const reported = { events: [{ at: 0, text: 'loss', alert: lossAlerts.unknown }] };
@@ -40,7 +40,7 @@ test.each([
 test('a planned failover without stalls allows no error and no false alert', () => {
   const rejecting = round('failover', app({ rejected: 2 }));
   expect(disturbancesOf(rejecting)).toEqual(['a: 2 rejected']);
-  expect(disturbancesOf({ ...rejecting, round: planRound('failover', 1, true) })).toEqual([]);
+  expect(disturbancesOf({ ...rejecting, round: planRound('failover', 1, 2000) })).toEqual([]);
   expect(disturbancesOf(round('failover', app({}, reported))).join()).toMatch(/false alert/);
   expect(disturbancesOf(round('failover', app({}, reported), losingPlain))).toEqual([]);
 });

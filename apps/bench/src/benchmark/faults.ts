@@ -10,7 +10,7 @@ import { type Quantity, resultOf, type Run, type ScenarioResult } from './result
 export interface FaultOptions {
   readonly mode: Mode;
   readonly runs: number;
-  /** Also counts runs during which the machine was overloaded. */
+  /** Also counts runs during which the machine was overloaded or the sentinels failed over twice. */
   readonly busy: boolean;
 }
 
@@ -28,6 +28,7 @@ const quantities: readonly Quantity[] = [
   { name: 'lost', title: 'lost', unit: 'count' },
   { name: 'failed', title: 'failed', unit: 'count' },
   { name: 'hung', title: 'hung', unit: 'count' },
+  { name: 'failovers', title: 'failovers', unit: 'count' },
   { name: 'stalled', title: 'event-loop stall', unit: 'ms' },
 ];
 
@@ -47,7 +48,7 @@ export async function measureFault(
       // count as lost.
       const demotes = scenario.demotes === true && group.some(({ kind }) => kind !== 'ours');
       const scenarioRun = await runScenario({ scenario: { ...scenario, demotes }, clients: group, mode });
-      const apart = exclusionReason(scenarioRun, busy || mode === 'bulk');
+      const apart = busy ? undefined : exclusionReason(scenarioRun, mode);
       for (const [{ name }, result] of scenarioRun.results ?? [])
         runsByClient
           .get(name)
@@ -80,18 +81,22 @@ export function groupsOf(
   return [...alone.map((client) => [client]), ...shared];
 }
 
-function exclusionReason(scenarioRun: ScenarioRun, busy: boolean): string | undefined {
+function exclusionReason(scenarioRun: ScenarioRun, mode: Mode): string | undefined {
   if (failoverOf(scenarioRun).superseded) return 'the sentinels failed over twice';
   const medianStallMs = median(
     [...(scenarioRun.results?.values() ?? [])].map(({ maxStallMs }) => maxStallMs),
   );
-  return medianStallMs > stallThresholdMs && !busy
+  return medianStallMs > stallThresholdMs && mode !== 'bulk'
     ? `event loops stalled for ${Math.round(medianStallMs)} ms`
     : undefined;
 }
 
-function measurementsOf(result: WriterResult, { faultAt, endAt = faultAt }: ScenarioRun): Run['figures'] {
+function measurementsOf(
+  result: WriterResult,
+  { observer, faultAt, endAt = faultAt }: ScenarioRun,
+): Run['figures'] {
   const { acks, acked, lost, failed, hung, maxStallMs } = result;
   const { ms, hasRecovered } = outageOf(acks, { from: faultAt, to: endAt });
-  return { outage: hasRecovered ? ms : null, acked, lost, failed, hung, stalled: maxStallMs };
+  const failovers = observer.events.filter(({ channel }) => channel === '+selected-slave').length;
+  return { outage: hasRecovered ? ms : null, acked, lost, failed, hung, failovers, stalled: maxStallMs };
 }

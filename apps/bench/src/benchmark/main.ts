@@ -36,7 +36,7 @@ interface Options {
   readonly list: boolean;
 }
 
-/** `--scenario S13` selects `S13a`, `S13b` and `S13c`. `--client ours` selects all clients of that kind. */
+/** `--scenario S13` selects `S13a` to `S13e`. `--client ours` selects all clients of that kind. */
 const ids = scenarios.map(({ id }) => id);
 const families = [...new Set(ids.map((id) => id.replace(/[a-z]$/, '')))].filter((id) => !ids.includes(id));
 const kinds = ['ours', 'peer', 'plain'];
@@ -53,7 +53,7 @@ const command = new Command('bench')
   )
   .addOption(listOption('--mode <names>', 'write patterns', ['serial', 'pipelined']).default(['serial']))
   .addOption(new Option('--runs <n>', 'runs per measurement').argParser(integerParser(1, 1000)))
-  .option('--busy', 'also count runs on an overloaded machine', false)
+  .option('--busy', 'also count runs on an overloaded machine or with a second failover', false)
   .option('--json <file>', 'write the results to a file')
   .option('--report', 'measure the tables of README.md and docs/benchmark.md, and update them', false)
   .option('--render <file>', 'update the tables from a --json file, without measuring')

@@ -1,9 +1,9 @@
 // Writes at a fixed rate in its own process, and sends the throughput and the p99 latency to its parent.
 
-import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { clientSpec } from '../clients/index.ts';
-import type { Deployment } from '../clients/types.ts';
+import type { Client, Deployment } from '../clients/types.ts';
+import { serveCalls } from '../util/remote.ts';
 import { writesPerSecond } from './conditions.ts';
 
 export interface PacedResult {
@@ -16,13 +16,16 @@ const warmUpMs = 500;
 /** A write that fails, or has no reply this long after the run, is not completed. */
 const drainMs = 1000;
 
-process.on('disconnect', () => process.exit());
-const [name = '', deployment = '', durationMs = ''] = process.argv.slice(2);
-const client = await clientSpec(name).connect(JSON.parse(deployment) as Deployment);
-await write(warmUpMs);
-process.send?.('ready');
-await once(process, 'message');
-process.send?.(await write(Number(durationMs)));
+let client: Client;
+
+export type PacedHost = { connect: typeof connect; write: typeof write };
+
+serveCalls<PacedHost>(() => ({ connect, write }));
+
+async function connect(name: string, deployment: Deployment): Promise<void> {
+  client = await clientSpec(name).connect(deployment);
+  await write(warmUpMs);
+}
 
 /** Latency counts from the time at which a write was due, so it includes the stalls of this process. */
 async function write(forMs: number): Promise<PacedResult> {

@@ -1,11 +1,10 @@
-import { type ChildProcess, fork } from 'node:child_process';
-import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { startCluster } from '@switchmaster/testing';
 import type { ClientSpec } from '../clients/types.ts';
+import { RemoteProcess } from '../util/remote.ts';
 import type { Condition } from './conditions.ts';
 import { startLink } from './link.ts';
-import type { PacedResult } from './paced-main.ts';
+import type { PacedHost, PacedResult } from './paced-main.ts';
 import { type Quantity, resultOf, type Run, type ScenarioResult } from './results.ts';
 
 export interface PacedOptions {
@@ -68,32 +67,20 @@ async function runOnce(
   using link = await startLink(cluster.proxy(master).to);
   cluster.proxy(master).to = link.address;
   const address = { host: master.host, port: master.port };
-  const deployment = JSON.stringify({ name: cluster.name, sentinels: cluster.sentinels, address });
-  const execArgv = ['--import=tsx', ...(fromSource ? ['--conditions=@switchmaster/source'] : [])];
-  const children = names.map((name) => fork(program, [name, deployment, `${durationMs}`], { execArgv }));
-  const exits = children.map((child) => once(child, 'exit'));
+  const deployment = { name: cluster.name, sentinels: cluster.sentinels, address };
+  const options = fromSource ? {} : { flags: ['--import=tsx'] };
+  const children = names.map(() => new RemoteProcess<PacedHost>(program, options));
   try {
-    await Promise.all(children.map(nextMessage));
-    const environment = {
-      master,
-      link,
-      clientPids: children.flatMap(({ pid }) => pid ?? []),
-    };
+    await Promise.all(children.map((child, i) => child.call('connect', names[i] ?? '', deployment)));
+    const environment = { master, link, clientPids: children.flatMap(({ pid }) => pid ?? []) };
     const done = new AbortController();
-    const results = Promise.all(children.map(nextMessage));
+    const results = Promise.all(children.map((child) => child.call('write', durationMs)));
     results.catch(() => {}).finally(() => done.abort());
-    for (const child of children) child.send('start');
     for (let turn = 0; !done.signal.aborted; turn++) await apply(environment, turn);
-    return new Map((await results).map((result, i) => [names[i] ?? '', result as PacedResult]));
+    return new Map((await results).map((result, i) => [names[i] ?? '', result]));
   } finally {
-    for (const child of children) child.kill('SIGKILL');
-    await Promise.all(exits);
+    // A condition that failed may have left a process stopped.
+    for (const child of children) child.kill();
+    await Promise.all(children.map((child) => child[Symbol.asyncDispose]()));
   }
-}
-
-function nextMessage(child: ChildProcess): Promise<unknown> {
-  return new Promise((resolve, reject) => {
-    child.once('message', resolve);
-    child.once('exit', (code) => reject(new Error(`A client process exited with code ${code}.`)));
-  });
 }

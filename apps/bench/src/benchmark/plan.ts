@@ -88,7 +88,7 @@ const publishedFaults: readonly FaultStep[] = [
     step('faults', id, failoverRows, runs),
   ),
   step('features', 'S13c', guardRows, 3),
-  { ...step('features', 'S7b', partitionRows, 1), mode: 'moderate' },
+  step('features', 'S7b', partitionRows, 1),
 ];
 
 /** Only what the published tables show, for the given sections. */

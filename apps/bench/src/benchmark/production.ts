@@ -25,7 +25,7 @@ export async function measureProduction(
 ): Promise<ScenarioResult[]> {
   const release = await buildRelease();
   const rounds = Array.from({ length: runs }, (_, i) => i + 1).flatMap((number) =>
-    publishedFaults.map(({ kind }) => ({ ...planRound(kind, number, false), hasPlainClients: true })),
+    publishedFaults.map(({ kind }) => ({ ...planRound(kind, number), hasPlainClients: true })),
   );
   const results: RoundResult[] = [];
   await runRounds(rounds, {

@@ -34,12 +34,10 @@ const options = parseCommandLine(
         workloadNames,
       ),
     )
-    .addOption(listOption('--burden <names>', 'former name of --workload', workloadNames).hideHelp())
     .option('--failovers <number>', 'failovers per client and workload', integerParser(1, 1000), 30),
 ).opts<{
   client: readonly string[];
   workload?: readonly string[];
-  burden?: readonly string[];
   failovers: number;
 }>();
 
@@ -47,7 +45,7 @@ const options = parseCommandLine(
 const mastersPerCluster = 5;
 
 for (const [title, workload] of Object.entries(workloads)) {
-  if ((options.workload ?? options.burden)?.includes(title) === false) continue;
+  if (options.workload?.includes(title) === false) continue;
   for (const client of options.client) {
     const outcomes = await runFailovers(client, workload);
     process.stdout.write(`${client}, ${title}: ${formatOutcomes(outcomes)}\n`);

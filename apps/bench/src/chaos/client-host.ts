@@ -35,14 +35,8 @@ export class ClientHost {
     process.on('exit', () => void this.#proxy?.[Symbol.asyncDispose]());
   }
 
-  /**
-   * @param specs The name of a client spec for each label.
-   * @returns the process ID of the proxy, if a client needs one
-   */
-  async connect(
-    specs: Readonly<Record<string, string>>,
-    deployment: Deployment,
-  ): Promise<number | undefined> {
+  /** @param specs The name of a client spec for each label. */
+  async connect(specs: Readonly<Record<string, string>>, deployment: Deployment): Promise<void> {
     for (const [label, name] of Object.entries(specs)) {
       const { startProxy, connect } = clientSpec(name);
       const proxy = startProxy && (this.#proxy ??= await startOurProxy(deployment));
@@ -51,7 +45,6 @@ export class ClientHost {
         await connect({ ...deployment, address: proxy?.address ?? deployment.address }),
       );
     }
-    return this.#proxy?.pid;
   }
 
   /** Starts a round of writing. The keys are `prefix:label:number`. */

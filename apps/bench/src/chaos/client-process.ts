@@ -1,20 +1,16 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import type { Address, Stall } from '@switchmaster/testing';
 import type { Deployment } from '../clients/types.ts';
-import { RemoteProcess } from '../util/remote.ts';
+import { RemoteProcess, stopFor } from '../util/remote.ts';
 import type { ClientHost, ClientStats } from './client-host.ts';
 
 const program = fileURLToPath(new URL('client-main.ts', import.meta.url));
 
 /** Runs clients in a child process, so that they can be stalled while the faults continue. */
 export class ClientProcess extends RemoteProcess<ClientHost> {
-  #proxyPid: number | undefined;
-
   /** @param wrapper A command that runs its arguments, such as `ip netns exec NAME`. */
   constructor(wrapper: readonly string[] = []) {
-    super(program, wrapper);
+    super(program, { wrapper });
   }
 
   /** @param specs The name of a client spec for each label. */
@@ -23,7 +19,7 @@ export class ClientProcess extends RemoteProcess<ClientHost> {
     { name, sentinels, address }: Deployment,
   ): Promise<void> {
     const { host, port } = address;
-    this.#proxyPid = await this.call('connect', specs, { name, sentinels, address: { host, port } });
+    await this.call('connect', specs, { name, sentinels, address: { host, port } });
   }
 
   /** Looks up the acknowledged writes of the current round on the master. */
@@ -35,19 +31,4 @@ export class ClientProcess extends RemoteProcess<ClientHost> {
   async stall({ kind, durationMs }: Stall): Promise<void> {
     await (kind === 'busy' ? this.call('block', durationMs) : stopFor(this.pid, durationMs));
   }
-
-  /** Stops the proxy's process, if there is one. */
-  async stopProxy(durationMs: number): Promise<void> {
-    await stopFor(this.#proxyPid, durationMs);
-  }
-}
-
-/**
- * A separate shell sends SIGSTOP and SIGCONT, so that the target resumes even if this process is killed in
- * between.
- */
-async function stopFor(pid: number | undefined, durationMs: number): Promise<void> {
-  if (pid === undefined) return;
-  const script = `kill -STOP ${pid}; sleep ${durationMs / 1000}; kill -CONT ${pid}`;
-  await once(spawn('sh', ['-c', script], { stdio: 'ignore', detached: true }), 'exit');
 }

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { serverBinary } from '@switchmaster/testing';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import type { ProcessSpec } from '../production/application-process.ts';
 import { formatRound, formatTotals } from '../production/format.ts';
 import { type FaultKind, faultKinds, planRound } from '../production/plan.ts';
@@ -20,7 +20,7 @@ interface Options {
   readonly keys: number;
   readonly rate: number;
   readonly clusters: number;
-  readonly stalls: boolean;
+  readonly stalls?: number;
   readonly demoteEarly: boolean;
   readonly busy: boolean;
   readonly trace: boolean;
@@ -42,7 +42,12 @@ const command = new Command('chaos planned')
   .option('--keys <number>', 'size of the dataset', integerParser(0), 1_000_000)
   .option('--rate <number>', 'writes and reads per second per client', integerParser(1, 5000), 50)
   .option('--clusters <number>', 'deployments to run in parallel', integerParser(1, 16), 1)
-  .option('--stalls', 'stall the applications and the proxies during each fault', false)
+  .addOption(
+    new Option('--stalls [ms]', 'stall the applications and the proxies in each fault, for at most this long')
+      // Together with a failover's pause, a longer stall exceeds the libraries' own timeouts of five seconds.
+      .preset('2000')
+      .argParser(integerParser(20, 5000)),
+  )
   .option('--demote-early', 'do not wait ten seconds for the sentinels to demote an old master', false)
   .option('--busy', 'the machine may stall processes: accept what --stalls accepts', false)
   .option('--trace', 'print the events of every process in every fault', false)

@@ -1,4 +1,3 @@
-import { withManualWait } from './manual-wait.ts';
 import { cache, cacheDeletes, plainCache, sentinelCache } from './cache.ts';
 import type { ClientSpec } from './types.ts';
 import { ioredis, ioredisFactory, ioredisSentinel, plainIoredis, tuned as tunedIoredis } from './ioredis.ts';
@@ -8,7 +7,6 @@ import { glide, plainGlide } from './valkey-glide.ts';
 
 const builtIn = 'built-in Sentinel support';
 const builtInTuned = `${builtIn}, with short timeouts and retries`;
-const manualWait = 'one manual `WAIT` per batch of writes';
 const announcement = { switchOn: 'announcement' } as const;
 const replicas = { readReplicas: true };
 
@@ -39,15 +37,11 @@ export const clientSpecs: readonly ClientSpec[] = [
     ours('switchmaster-ioredis6-announcement', "switchOn: 'announcement'", ioredis('ioredis6', announcement)),
     ours('switchmaster-ioredis6-replicas', '`readReplicas`', ioredis('ioredis6', {}, replicas)),
     ours('switchmaster-ioredis6-minority', "onMinority: 'hold'", ioredis('ioredis6', { onMinority: 'hold' })),
-  ]),
-  ...comparedWith('plain-ioredis6', [
     ours('switchmaster-ioredis6-durable', '`durable`', ioredis('ioredis6', {}, { durable: { replicas: 1 } })),
     ours('switchmaster-factory', 'plain ioredis behind `createClientFactory()`', ioredisFactory),
-    ours('switchmaster-ioredis6-wait', manualWait, withManualWait(ioredis('ioredis6'))),
   ]),
   ...comparedWith('plain-node-redis6', [
     ours('switchmaster-node-redis6-durable', '`durable`', nodeRedis({ durable: { replicas: 1 } })),
-    ours('switchmaster-node-redis6-wait', manualWait, withManualWait(nodeRedis())),
   ]),
   ...comparedWith('plain-iovalkey', [
     ours('switchmaster-iovalkey', '@switchmaster/ioredis', ioredis('iovalkey')),

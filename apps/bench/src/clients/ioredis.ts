@@ -106,7 +106,6 @@ async function ready(redis: Redis, { onEvent, onClosed }: ConnectOptions): Promi
     get: (key) => redis.get(key),
     incr: (key) => redis.incr(key),
     redis,
-    wait: (replicas, timeoutMs) => redis.wait(replicas, timeoutMs),
     close: () => redis.disconnect(),
   };
 }

@@ -21,7 +21,7 @@ export function nodeRedis(options: Options = {}): ClientSpec['connect'] {
     // A planned move also emits `reconnecting`, but no `error`.
     client.on('error', () => onClosed?.());
     client.on('ready', () => onEvent?.({ kind: 'connected', to: master }));
-    return { ...(await connected(client)), wait: (replicas, timeoutMs) => client.wait(replicas, timeoutMs) };
+    return await connected(client);
   };
 }
 

@@ -37,8 +37,6 @@ export interface Client {
   incr?(key: string): Promise<unknown>;
   /** The client itself, if it is an ioredis client. */
   readonly redis?: Redis;
-  /** Sends `WAIT`. Not available on a cache store. */
-  wait?(replicas: number, timeoutMs: number): Promise<number>;
   /** Cache stores only. */
   remove?(key: string): Promise<unknown>;
   /** Reads back the writes for verification. Default: `MGET` on the master. */

@@ -1,9 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address, Cluster, Stall } from '@switchmaster/testing';
 import { startOurProxy } from '../clients/proxies.ts';
 import type { Access, ClientSpec, StartedProxy } from '../clients/types.ts';
 import type { CliProcess } from '../scenario/cli-process.ts';
-import { RemoteProcess } from '../util/remote.ts';
+import { RemoteProcess, stopFor } from '../util/remote.ts';
 import type { Application, Outcome } from './application.ts';
 import { accessOf, cliEnvironment } from './deployment.ts';
 import { proxyEvent } from './events.ts';
@@ -77,11 +76,4 @@ export class ApplicationProcess extends RemoteProcess<Application> {
     // The libraries' own Sentinel clients need other permissions than switchmaster.
     return kind === 'ours' ? access : { ...access, sentinel: accessOf(this.#cluster, 'default').sentinel };
   }
-}
-
-async function stopFor(pid: number | undefined, ms: number): Promise<void> {
-  if (pid === undefined) return;
-  process.kill(pid, 'SIGSTOP');
-  await sleep(ms);
-  process.kill(pid, 'SIGCONT');
 }

@@ -33,11 +33,9 @@ export interface Round {
   readonly hasPlainClients: boolean;
 }
 
-/** Together with a failover's pause, a longer stall would exceed the libraries' own timeouts of five seconds. */
-const maxStallMs = 2000;
-
-/** The number is also the seed. */
-export function planRound(kind: FaultKind, number: number, hasStalls: boolean): Round {
+/** The number is also the seed. With a `maxStallMs` of 0, no process is stalled. */
+export function planRound(kind: FaultKind, number: number, maxStallMs: number = 0): Round {
+  const hasStalls = maxStallMs > 0;
   const random = seededRandom(number);
   const stallsOf = (seed: number): Stall[] => {
     if (!hasStalls) return [];

@@ -1,4 +1,5 @@
 import type { Cluster, ClusterNode } from '@switchmaster/testing';
+import { withTimeout } from '../util/timeout.ts';
 import { ApplicationProcess, type ProcessSpec } from './application-process.ts';
 import { populate, settle, startProduction } from './deployment.ts';
 import { startGuard } from './faults.ts';
@@ -56,7 +57,7 @@ class Runner implements AsyncDisposable {
       this.#cluster = await startProduction(this.#run.server);
       await populate(this.#cluster, this.#run.keys);
     }
-    return await withTimeout(this.#runOn(this.#cluster, round));
+    return await withTimeout(this.#runOn(this.#cluster, round), roundTimeoutMs, 'the round to end');
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -98,14 +99,4 @@ class Runner implements AsyncDisposable {
       [...children, ...this.#guards.splice(0)].map(async (one) => await one[Symbol.asyncDispose]()),
     );
   }
-}
-
-function withTimeout<T>(work: Promise<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(
-      () => reject(new Error(`The round did not end within ${roundTimeoutMs} ms.`)),
-      roundTimeoutMs,
-    );
-    work.finally(() => clearTimeout(timer)).then(resolve, reject);
-  });
 }

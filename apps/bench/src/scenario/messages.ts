@@ -1,4 +1,4 @@
-import type { Address, WriterStats } from '@switchmaster/testing';
+import type { WriterStats } from '@switchmaster/testing';
 import type { Deployment, ClientEvent } from '../clients/types.ts';
 
 /** Load profiles. `reads` reads from replicas; all others write. */
@@ -15,15 +15,11 @@ export const loadProfiles = {
 
 export type Mode = keyof typeof loadProfiles;
 
-/** Passed to the writer process as a JSON argument. */
 export interface WriterConfig {
   readonly clientName: string;
   readonly deployment: Deployment;
   readonly mode: Mode;
 }
-
-/** Parent to writer: start writing, or stop and verify all writes on the final master. */
-export type ParentMessage = { readonly type: 'write' } | { readonly type: 'stop'; readonly master: Address };
 
 /** All timestamps in this file are Unix times in milliseconds. */
 export interface Progress {
@@ -43,10 +39,3 @@ export interface WriterResult extends Omit<WriterStats, 'acks' | 'errors'> {
   /** The longest event-loop stall of the writer process. */
   readonly maxStallMs: number;
 }
-
-/** Writer to parent. */
-export type WriterMessage =
-  | { readonly type: 'ready' }
-  | { readonly type: 'event'; readonly event: TimedEvent }
-  | { readonly type: 'progress'; readonly progress: Progress }
-  | { readonly type: 'result'; readonly result: WriterResult };

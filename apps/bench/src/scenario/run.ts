@@ -53,7 +53,7 @@ export async function runScenario(options: ScenarioRunOptions): Promise<Scenario
       const deployment = { name: cluster.name, sentinels: cluster.sentinels, address: { host, port } };
       writers.push(open(new WriterProcess({ clientName: name, deployment, mode })));
     }
-    await Promise.all(writers.map((writer) => writer.ready()));
+    await Promise.all(writers.map((writer) => writer.connect()));
     return await injectFault(options, cluster, {
       scenario,
       writers,
@@ -80,7 +80,7 @@ async function injectFault(
       await sleep(frameMs);
     }
   };
-  for (const writer of writers) writer.write();
+  await Promise.all(writers.map((writer) => writer.call('write')));
   await pollUntil(() => clockMs() >= run.faultAt);
 
   run = { ...run, faultAt: clockMs() };

@@ -57,11 +57,30 @@ const planned: Scenario = {
 };
 
 /** After a split vote, the two remaining sentinels retry after twice `failoverTimeoutMs`. */
-export const partitioned: ClusterOptions = { proxied: true, failoverTimeoutMs: 2000 };
+const partitioned: ClusterOptions = { proxied: true, failoverTimeoutMs: 2000 };
+
+const minority: Scenario = {
+  ...killed,
+  id: 'S7b',
+  title: "partition, clients on the old master's side",
+  isOptIn: true,
+  action: 'master, one sentinel and clients are isolated until 2 s after the failover',
+  mode: 'moderate',
+  cluster: partitioned,
+  fault: async (cluster, master) => {
+    const [sentinel = master] = cluster.sentinelHandles;
+    await cluster.isolate([master, sentinel], { clients: 'inside' });
+    await cluster.masterAfter(master);
+    await sleep(2000);
+    await cluster.heal();
+    await sleep(3000);
+  },
+  maxMs: 14_000,
+};
 
 /** A crash at several values of `down-after-milliseconds`, with the guard (S13) and without it (S14). */
-const slowSentinels = [1000, 5000, 30_000].flatMap((downAfterMs, i): Scenario[] => {
-  const variant = 'abc'.charAt(i);
+const slowSentinels = [1000, 5000, 30_000, 200, 500].flatMap((downAfterMs, i): Scenario[] => {
+  const variant = 'abcde'.charAt(i);
   const action = `kill -9, down-after-milliseconds ${downAfterMs}`;
   const common = { ...killed, action, cluster: { downAfterMs }, isOptIn: true };
   return [
@@ -104,22 +123,12 @@ export const scenarios: readonly Scenario[] = [
     cluster: partitioned,
     fault: (cluster, master) => cluster.isolate(master),
   },
+  minority,
   {
-    ...killed,
-    id: 'S7b',
-    title: "partition, clients on the old master's side",
-    isOptIn: true,
-    action: 'master, one sentinel and clients are isolated until 2 s after the failover',
-    cluster: partitioned,
-    fault: async (cluster, master) => {
-      const [sentinel = master] = cluster.sentinelHandles;
-      await cluster.isolate([master, sentinel], { clients: 'inside' });
-      await cluster.masterAfter(master);
-      await sleep(2000);
-      await cluster.heal();
-      await sleep(3000);
-    },
-    maxMs: 14_000,
+    ...minority,
+    id: 'S7c',
+    title: `${minority.title}, with min-replicas-to-write 1`,
+    cluster: { ...partitioned, nodeConfig: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' } },
   },
   ...slowSentinels,
   {

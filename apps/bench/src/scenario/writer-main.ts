@@ -5,72 +5,70 @@ import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { HoldEvent } from '@switchmaster/core';
 import { type Address, connectRedis, type ReadMany, Writer } from '@switchmaster/testing';
 import { clientSpec } from '../clients/index.ts';
+import type { Client } from '../clients/types.ts';
+import { sendEvent, serveCalls } from '../util/remote.ts';
 import {
-  type WriterResult,
-  type ParentMessage,
   loadProfiles,
-  type WriterMessage,
+  type Progress,
+  type TimedEvent,
   type WriterConfig,
+  type WriterResult,
 } from './messages.ts';
 
 const progressMs = 50;
 /** A write without a reply this long after the run ends counts as hung. */
 const hungAfterMs = 1000;
 
-const { clientName: name, deployment, mode } = JSON.parse(process.argv[2] ?? '') as WriterConfig;
+const send: (event: TimedEvent | Progress) => void = sendEvent;
 const errors: Record<string, number> = {};
 const delay = monitorEventLoopDelay({ resolution: 5 });
 let awaitsFirstAck = false;
+let client: Client;
+let writer: Writer;
+let config: WriterConfig;
 
-process.on('disconnect', () => process.exit());
-// The parent may have exited while this file was loading.
-if (!process.connected) process.exit();
+export type WriterHost = { connect: typeof connect; write: typeof write; stop: typeof stop };
+
 // A rejection that a library leaves unhandled must not end the process: the client may recover.
 process.on('unhandledRejection', () => {});
+serveCalls<WriterHost>(() => ({ connect, write, stop }));
 
-const client = await clientSpec(name).connect(deployment, {
-  role: mode === 'reads' ? 'replica' : 'master',
-  onEvent: (event) => {
-    awaitsFirstAck = event.kind === 'connected';
-    send({ type: 'event', event: { ...event, at: now() } });
-  },
-});
-subscribe('switchmaster:hold', (hold) => {
-  send({ type: 'event', event: { kind: 'held', reason: (hold as HoldEvent).reason, at: now() } });
-});
-subscribe('switchmaster:release', () => send({ type: 'event', event: { kind: 'released', at: now() } }));
-const writer = new Writer({ ...loadProfiles[mode], prefix: `${name}:`, set });
-
-process.on('message', (command: ParentMessage) => {
-  if (command.type === 'write') return write();
-  stop(command.master).catch((error: unknown) => {
-    process.stderr.write(`${error instanceof Error ? error.stack : String(error)}\n`, () => process.exit(1));
+async function connect(options: WriterConfig): Promise<void> {
+  config = options;
+  client = await clientSpec(config.clientName).connect(config.deployment, {
+    role: config.mode === 'reads' ? 'replica' : 'master',
+    onEvent: (event) => {
+      awaitsFirstAck = event.kind === 'connected';
+      send({ ...event, at: now() });
+    },
   });
-});
-send({ type: 'ready' });
+  subscribe('switchmaster:hold', (hold) =>
+    send({ kind: 'held', reason: (hold as HoldEvent).reason, at: now() }),
+  );
+  subscribe('switchmaster:release', () => send({ kind: 'released', at: now() }));
+  writer = new Writer({ ...loadProfiles[config.mode], prefix: `${config.clientName}:`, set });
+}
 
 async function set(key: string, value: string): Promise<void> {
   try {
-    await (mode === 'reads' ? client.get(key) : client.set(key, value));
+    await (config.mode === 'reads' ? client.get(key) : client.set(key, value));
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     errors[message] = (errors[message] ?? 0) + 1;
     throw error;
   }
-  if (awaitsFirstAck) send({ type: 'event', event: { kind: 'first-ack', at: now() } });
+  if (awaitsFirstAck) send({ kind: 'first-ack', at: now() });
   awaitsFirstAck = false;
 }
 
 function write(): void {
   delay.enable();
   writer.start();
-  setInterval(() => {
-    const { acked, pending } = writer;
-    send({ type: 'progress', progress: { at: now(), acked, pending } });
-  }, progressMs);
+  setInterval(() => send({ at: now(), acked: writer.acked, pending: writer.pending }), progressMs);
 }
 
-async function stop(master: Address): Promise<void> {
+async function stop(master: Address): Promise<WriterResult> {
+  const { clientName: name, mode } = config;
   await writer.stop({ timeoutMs: hungAfterMs });
   const maxStallMs = delay.max / 1e6;
   using connection = await connectRedis({ ...master, timeoutMs: 10_000 });
@@ -78,20 +76,15 @@ async function stop(master: Address): Promise<void> {
   // A read scenario has no writes to verify.
   const readBack: ReadMany = async (keys) => keys.map((key) => key.slice(name.length + 1));
   const { acks, ...stats } = await writer.check(mode === 'reads' ? readBack : (client.readBack ?? onMaster));
-  const result: WriterResult = {
+  return {
     ...stats,
     errors,
     maxStallMs,
     acks: acks.map(({ atMs, lost }) => ({ at: performance.timeOrigin + atMs, lost })),
   };
-  process.send?.({ type: 'result', result } satisfies WriterMessage, () => process.exit());
 }
 
 /** Unix time in fractional milliseconds, comparable between processes. */
 function now(): number {
   return performance.timeOrigin + performance.now();
-}
-
-function send(report: WriterMessage): void {
-  process.send?.(report);
 }

@@ -1,6 +1,8 @@
 // Calls the methods of an object that lives in a child process.
 
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { text } from 'node:stream/consumers';
 import { fromSource } from '../scenario/cli-process.ts';
 
 type Methods<Host> = Record<keyof Host, (...args: never[]) => unknown>;
@@ -17,28 +19,42 @@ interface CallResult {
   readonly error?: string;
 }
 
+interface RemoteOptions {
+  /** A command that runs its arguments, such as `ip netns exec NAME`. */
+  readonly wrapper?: readonly string[];
+  /** Flags for Node.js. */
+  readonly flags?: readonly string[];
+  /** With `pipe`, the output appears only in the error that reports an exit. */
+  readonly stderr?: 'inherit' | 'pipe';
+}
+
 /** A child process whose program calls {@link serveCalls}. It exits when this process does. */
-export class RemoteProcess<Host extends Methods<Host>> implements AsyncDisposable {
+export class RemoteProcess<Host extends Methods<Host>, Event = never> implements AsyncDisposable {
   readonly #child: ChildProcess;
   readonly #exited: Promise<string>;
   readonly #pending = new Map<number, (result: CallResult) => void>();
   #calls = 0;
+  #exitMessage: string | undefined;
 
-  /**
-   * @param wrapper A command that runs its arguments, such as `ip netns exec NAME`.
-   * @param flags Flags for Node.js.
-   */
-  constructor(
-    program: string,
-    wrapper: readonly string[] = [],
-    flags: readonly string[] = program.endsWith('.ts') ? fromSource : [],
-  ) {
+  constructor(program: string, options: RemoteOptions = {}) {
+    const { wrapper = [], flags = program.endsWith('.ts') ? fromSource : [], stderr = 'inherit' } = options;
     const [command, ...args] = [...wrapper, process.execPath, ...flags, program];
-    this.#child = spawn(command, args, { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
+    this.#child = spawn(command, args, { stdio: ['ignore', 'ignore', stderr, 'ipc'] });
     this.#child.on('message', (result: CallResult) => this.#pending.get(result.id)?.(result));
-    this.#exited = new Promise((resolve) => {
-      this.#child.on('exit', (code, signal) => resolve(`The client process exited (${signal ?? code}).`));
+    const output = this.#child.stderr ? text(this.#child.stderr) : '';
+    this.#exited = once(this.#child, 'exit').then(async ([code, signal]) => {
+      this.#exitMessage = `The client process exited (${signal ?? code}).\n${await output}`.trimEnd();
+      return this.#exitMessage;
     });
+  }
+
+  /** Receives what the program passes to {@link sendEvent}. */
+  onEvent(listener: (event: Event) => void): void {
+    this.#child.on('message', ({ event }: { event?: Event }) => event && listener(event));
+  }
+
+  throwIfExited(): void {
+    if (this.#exitMessage) throw new Error(this.#exitMessage);
   }
 
   get pid(): number | undefined {
@@ -55,11 +71,15 @@ export class RemoteProcess<Host extends Methods<Host>> implements AsyncDisposabl
     this.#child.send({ id, method, args } satisfies Call, () => {});
     const { value, error } = await Promise.race([
       replied,
-      this.#exited.then((text): CallResult => ({ id, error: text })),
+      this.#exited.then((message): CallResult => ({ id, error: message })),
     ]);
     this.#pending.delete(id);
     if (error !== undefined) throw new Error(error);
     return value as Awaited<ReturnType<Host[Method]>>;
+  }
+
+  kill(): void {
+    this.#child.kill('SIGKILL');
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -83,4 +103,15 @@ export function serveCalls<Host extends Methods<Host>>(createHost: () => Host): 
     }
   };
   process.on('message', (call: Call) => void run(call).then((result) => process.send?.(result)));
+}
+
+export function sendEvent(event: object): void {
+  process.send?.({ event });
+}
+
+/** A separate shell sends SIGSTOP and SIGCONT, so that the target resumes even if this process is killed in between. */
+export async function stopFor(pid: number | undefined, durationMs: number): Promise<void> {
+  if (pid === undefined) return;
+  const script = `kill -STOP ${pid}; sleep ${durationMs / 1000}; kill -CONT ${pid}`;
+  await once(spawn('sh', ['-c', script], { stdio: 'ignore', detached: true }), 'exit');
 }
