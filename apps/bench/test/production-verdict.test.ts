@@ -1,4 +1,5 @@
 import { until } from '@switchmaster/testing';
+import { createColors } from 'picocolors';
 import { expect, test } from 'vitest';
 import { fullTable, headlineTable } from '../src/benchmark/production-tables.ts';
 import { resultOf } from '../src/benchmark/results.ts';
@@ -6,13 +7,14 @@ import { clientSpec } from '../src/clients/index.ts';
 import type { ProcessOutcome } from '../src/production/application-process.ts';
 import type { ClientOutcome } from '../src/production/application.ts';
 import { lossAlerts } from '../src/production/events.ts';
+import { formatComparison } from '../src/production/format.ts';
 import { type FaultKind, planRound } from '../src/production/plan.ts';
 import { buildRelease, current } from '../src/production/release.ts';
 import type { RoundResult } from '../src/production/round.ts';
 import { Traffic } from '../src/production/traffic.ts';
 import { disturbancesOf, regressionsOf, violationsOf } from '../src/production/verdict.ts';
 
-const counts = { acked: 9, lost: 0, duplicated: 0, rejected: 0, hung: 0, missed: 0, closed: 0 };
+const counts = { acked: 9, lost: 0, duplicated: 0, rejected: 0, hung: 0, timedOut: 0, missed: 0, closed: 0 };
 const healthy = { ...counts, client: 'a', writePauseMs: 50, readPauseMs: 50, errors: [], traced: [] };
 
 function app(client: Partial<ClientOutcome> = {}, rest: Partial<ProcessOutcome> = {}): ProcessOutcome {
@@ -20,7 +22,7 @@ function app(client: Partial<ClientOutcome> = {}, rest: Partial<ProcessOutcome> 
 }
 
 function round(kind: FaultKind, ...processes: ProcessOutcome[]): RoundResult {
-  return { round: planRound(kind, 1), faultAt: 0, serverEvents: [], processes };
+  return { round: planRound(kind, 1), rate: 10, hasNewMaster: true, faultAt: 0, serverEvents: [], processes };
 }
 
 const reported = { events: [{ at: 0, text: 'loss', alert: lossAlerts.unknown }] };
@@ -36,6 +38,25 @@ test.each([
   ['a write without a reply', round('crash', app({ hung: 1 })), /without a reply/],
   ['a client that stays down', round('crash', app({ writePauseMs: null })), /did not resume/],
 ])('judges %s', (_, result, expected) => expect(violationsOf(result).join()).toMatch(expected));
+
+test.each([
+  ['frozen-leader', 1, 20],
+  ['frozen-leader', 2, 0],
+  ['frozen-leader', 3, 0],
+  ['late-restart', 1, 20],
+] as const)('%s %i may lose %i writes', (kind, number, limit) => {
+  const judge = (lost: number): string[] =>
+    violationsOf({ ...round(kind, app({ lost }, reported)), round: planRound(kind, number) });
+  expect(judge(limit)).toEqual([]);
+  expect(judge(limit + 1).join()).toMatch(/lost writes/);
+});
+
+test("the comparison lists node-redis' timeouts separately", () => {
+  const ours = ['node-redis', 'glide'].map((client) => app({ client, rejected: 5, timedOut: 4 }));
+  const result = round('crash', ...ours, app({ lost: 3 }, { release: 'old' }), losingPlain);
+  const table = formatComparison([result], 'old', createColors(false));
+  expect(table.split('\n')[1]?.split(/ {2,}/)).toEqual(['crash', '0 / 3', '0 / 0', '4 / 0', '6 / 0']);
+});
 
 test('a planned failover without stalls allows no error and no false alert', () => {
   const rejecting = round('failover', app({ rejected: 2 }));
@@ -78,15 +99,6 @@ test('the tables have the median and the worst run, even one that never resumed'
   const faults = [
     { scenario: '', title: 'crash', figures: [], clients: [resultOf(clientSpec('ioredis6'), runs)] },
   ];
-  expect(fullTable(faults)[1]).toContainEqual([
-    '',
-    'ioredis',
-    '2.0 s (never)',
-    '0.05 s',
-    '1 (2)',
-    '0',
-    '0',
-    '0',
-  ]);
-  expect(headlineTable(faults)[1]).toContainEqual(['ioredis', '2.0 s, 1 lost']);
+  expect(fullTable(faults)[1][1]?.join('|')).toBe('|ioredis|1 (2)|0|0|0|2.0 s (never recovers)|0.05 s|0');
+  expect(headlineTable(faults)[1]).toContainEqual(['ioredis', '1 lost, 0 rejected, 2.0 s']);
 });

@@ -56,13 +56,13 @@ describe.each(widths)('in %i columns', (width) => {
   });
 });
 
-test("the summary states each client's lost and failed writes", () => {
+test("the summary states each client's lost and rejected writes", () => {
   const lines = renderSummary(outcomes, plain).split('\n');
   expect(lines).toEqual([
     'planned failover (SENTINEL FAILOVER)',
     expect.stringMatching(/^ {2}switchmaster-ioredis +lost nothing, paused for 11,912 ms$/),
     expect.stringMatching(/^ {2}ioredis +lost 11,044 acknowledged writes$/),
     expect.stringMatching(/^ {2}switchmaster-node-redis +lost nothing/),
-    expect.stringMatching(/^ {2}node-redis +failed 7 writes$/),
+    expect.stringMatching(/^ {2}node-redis +7 writes were rejected$/),
   ]);
 });

@@ -7,6 +7,7 @@ import {
   durableRows,
   failoverRows,
   productionRows,
+  pubSubRows,
   reportPlan,
 } from '../src/benchmark/plan.ts';
 import { productionIds } from '../src/benchmark/production-tables.ts';
@@ -43,19 +44,20 @@ test('reports a median only if most runs have a value', () => {
 test('replaces only the tables that were measured', () => {
   const marked = (name: string): string => `<!-- benchmark:${name} -->\n\nold\n\n<!-- /benchmark -->`;
   const page = withTables(`${marked('headline')}\n${marked('failovers')}\n`, tablesOf(results));
-  expect(page).toContain('| ioredis | 50 ms, 1,000 lost | 3,000 ms | never |');
+  expect(page).toContain('| ioredis | 50 ms, 1,000 lost | 3,000 ms | never recovers |');
   expect(page.match(/old/g)).toHaveLength(1);
   expect(page).toContain(marked('headline'));
 });
 
-test('states the machine only for the sections that were measured', () => {
-  expect(Object.keys(tablesOf(results)).filter((name) => name.endsWith('Machine'))).toEqual([
-    'faultsMachine',
-  ]);
+test('updates the machine only for the sections that were measured, and merges equal lines', () => {
+  const merged = '- `faults`, `lag`, measured on 2026-12-01: A.';
+  const split = '- `faults`, measured on 2026-12-01: B.\n- `lag`, measured on 2026-12-01: A.';
+  expect(tablesOf({ ...results, machine: 'B' }, merged)['machines']).toBe(split);
+  expect(tablesOf({ ...results, machine: 'A' }, split)['machines']).toBe(merged);
 });
 
 test('the report measures every table that the pages mark', () => {
-  const names = `outage acked lost failed figure perSecond p99 slowestRead servedAgain deleted
+  const names = `outage acked lost hung figure perSecond p99 slowestRead servedAgain deleted
     cpu writePauseMs readPauseMs duplicated rejected missed`.split(/\s+/);
   const figures = {
     ...Object.fromEntries(names.map((name) => [name, 1000])),
@@ -74,6 +76,7 @@ test('the report measures every table that the pages mark', () => {
     sections: {
       faults: plan.faults.map((step) => measured(step.scenario.id, step.clients)),
       production: productionIds.map((id) => measured(id, Object.keys(productionRows))),
+      pubsub: [measured('pubsub', Object.keys(pubSubRows))],
       lag: [...plan.lagsMs.map((ms) => `lag-${ms}`), ...plan.bulkSizes.map((size) => `bulk-${size}`)].map(
         (id) => ({
           ...scenario(id, []),

@@ -12,7 +12,7 @@ const kills = 10;
 /** Counts the writes that ten crashes lose in total, with and without `durable`. */
 export async function measureDurable(): Promise<ScenarioResult> {
   const crashes = await runCrashes(Object.values(setups), kills);
-  const names = ['acked', 'lost', 'failed'] as const;
+  const names = ['acked', 'lost', 'rejected'] as const;
   const clients = Object.entries(setups).map(([client, setup]) => {
     const own = crashes.filter((crash) => crash.setup === setup);
     const sums = names.map((name) => [name, own.reduce((sum, crash) => sum + crash[name], 0)] as const);

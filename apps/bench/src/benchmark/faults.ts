@@ -26,7 +26,7 @@ const quantities: readonly Quantity[] = [
   { name: 'outage', title: 'outage', unit: 'ms' },
   { name: 'acked', title: 'acknowledged', unit: 'count' },
   { name: 'lost', title: 'lost', unit: 'count' },
-  { name: 'failed', title: 'failed', unit: 'count' },
+  { name: 'rejected', title: 'rejected', unit: 'count' },
   { name: 'hung', title: 'hung', unit: 'count' },
   { name: 'failovers', title: 'failovers', unit: 'count' },
   { name: 'stalled', title: 'event-loop stall', unit: 'ms' },
@@ -95,8 +95,8 @@ function measurementsOf(
   result: WriterResult,
   { observer, faultAt, endAt = faultAt }: ScenarioRun,
 ): Run['figures'] {
-  const { acks, acked, lost, failed, hung, maxStallMs } = result;
+  const { acks, acked, lost, failed: rejected, hung, maxStallMs } = result;
   const { ms, hasRecovered } = outageOf(acks, { from: faultAt, to: endAt });
   const failovers = observer.events.filter(({ channel }) => channel === '+selected-slave').length;
-  return { outage: hasRecovered ? ms : null, acked, lost, failed, hung, failovers, stalled: maxStallMs };
+  return { outage: hasRecovered ? ms : null, acked, lost, rejected, hung, failovers, stalled: maxStallMs };
 }

@@ -18,6 +18,7 @@ import { describeMachine } from './machine.ts';
 import { measureCondition } from './paced.ts';
 import { cacheRows, conditionRows, failoverRows, productionRows, reportPlan, type Plan } from './plan.ts';
 import { measureProduction } from './production.ts';
+import { measurePubSub } from './pubsub.ts';
 import { writeReport } from './report.ts';
 import { renderScenario, type Results, type ScenarioResult, sectionNames } from './results.ts';
 import { allLoads, withClients } from './throughput/loads.ts';
@@ -29,6 +30,7 @@ interface Options {
   readonly client?: readonly string[];
   readonly mode: readonly Mode[];
   readonly runs?: number;
+  readonly keys: number;
   readonly busy: boolean;
   readonly json?: string;
   readonly report: boolean;
@@ -53,6 +55,7 @@ const command = new Command('bench')
   )
   .addOption(listOption('--mode <names>', 'write patterns', ['serial', 'pipelined']).default(['serial']))
   .addOption(new Option('--runs <n>', 'runs per measurement').argParser(integerParser(1, 1000)))
+  .option('--keys <n>', 'size of the production dataset', integerParser(0), 1_000_000)
   .option('--busy', 'also count runs on an overloaded machine or with a second failover', false)
   .option('--json <file>', 'write the results to a file')
   .option('--report', 'measure the tables of README.md and docs/benchmark.md, and update them', false)
@@ -91,7 +94,7 @@ function planOf({ section, scenario, mode: modes, report }: Options): Plan {
 }
 
 /** Prints and saves each result as soon as it is known. A failed measurement does not stop the others. */
-async function measure(plan: Plan, { client, runs, busy, json, report }: Options): Promise<void> {
+async function measure(plan: Plan, { client, runs, keys, busy, json, report }: Options): Promise<void> {
   const needsHaproxy = [...plan.faults, ...plan.throughput, ...plan.loads].some(({ clients }) =>
     clientsNamed(client ?? clients).some(({ name }) => name === 'haproxy'),
   );
@@ -135,8 +138,9 @@ async function measure(plan: Plan, { client, runs, busy, json, report }: Options
   }
   if (plan.production) {
     const clients = clientsNamed(client ?? Object.keys(productionRows));
-    await record('production', 'production', measureProduction(clients, runs ?? 5));
+    await record('production', 'production', measureProduction(clients, runs ?? 5, keys));
   }
+  if (plan.pubSub) await record('pubsub', 'pubsub', measurePubSub(runs ?? 50));
   for (const lagMs of plan.lagsMs) await record('lag', 'lag', measureLag(lagMs, runs ?? lagFailovers));
   for (const size of plan.bulkSizes)
     await record('lag', 'addBulk', measureAddBulk(size, runs ?? lagFailovers));

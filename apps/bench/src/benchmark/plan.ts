@@ -24,6 +24,7 @@ export interface Plan {
   readonly cacheFaults: readonly Scenario[];
   readonly durable: boolean;
   readonly production: boolean;
+  readonly pubSub: boolean;
   /** How far the replica is behind. */
   readonly lagsMs: readonly number[];
   /** The jobs in each call of `addBulk()`. */
@@ -50,6 +51,13 @@ export const productionRows: Readonly<Record<string, string>> = {
   'node-redis6': 'node-redis',
   'switchmaster-cache-manager': '**cache store**',
   'keyv-redis': '`@keyv/redis`',
+};
+
+export const pubSubRows: Readonly<Record<string, string>> = {
+  'switchmaster-ioredis6': 'ioredis with switchmaster',
+  'switchmaster-node-redis6-default': 'node-redis with switchmaster',
+  'switchmaster-proxy': 'switchmaster proxy',
+  'ioredis6-detector': 'ioredis with `failoverDetector`',
 };
 
 export const lagsMs: readonly number[] = [25, 100, 500];
@@ -102,6 +110,7 @@ export function reportPlan(sections: readonly SectionName[]): Plan {
     cacheFaults: hasFeatures ? ['S3', 'S1', 'S2'].map(scenarioNamed) : [],
     durable: hasFeatures,
     production: sections.includes('production'),
+    pubSub: sections.includes('pubsub'),
     lagsMs: sections.includes('lag') ? lagsMs : [],
     bulkSizes: sections.includes('lag') ? bulkSizes : [],
   };

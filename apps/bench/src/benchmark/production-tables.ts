@@ -1,17 +1,20 @@
 import type { FaultKind } from '../production/plan.ts';
 import { formatCount, median } from '../util/numbers.ts';
 import { productionRows } from './plan.ts';
-import type { ScenarioResult } from './results.ts';
+import type { Quantity, ScenarioResult } from './results.ts';
 
 export const publishedFaults: readonly { readonly kind: FaultKind; readonly title: string }[] = [
   { kind: 'switchover', title: '`switchover`' },
   { kind: 'failover', title: '`SENTINEL FAILOVER`' },
   { kind: 'crash', title: 'crash' },
   { kind: 'guarded-crash', title: 'crash, with the guard' },
+  { kind: 'hang', title: 'hung master' },
   { kind: 'restart', title: 'quick restart' },
 ];
 
 export const productionIds: readonly string[] = publishedFaults.map(({ kind }) => productionId(kind));
+
+export const headlineIds: readonly string[] = (['failover', 'crash', 'hang'] as const).map(productionId);
 
 export function productionId(kind: FaultKind): string {
   return `production-${kind}`;
@@ -19,14 +22,15 @@ export function productionId(kind: FaultKind): string {
 
 type Table = [headings: string[], rows: string[][]];
 
-const columns = {
-  writePauseMs: 'write pause',
-  readPauseMs: 'read pause',
-  lost: 'lost',
-  duplicated: 'duplicated',
-  rejected: 'rejected',
-  missed: 'failed reads',
-};
+export const figures: readonly Quantity[] = [
+  { name: 'lost', title: 'lost', unit: 'count' },
+  { name: 'duplicated', title: 'duplicated', unit: 'count' },
+  { name: 'rejected', title: 'rejected', unit: 'count' },
+  { name: 'hung', title: 'hung', unit: 'count' },
+  { name: 'writePauseMs', title: 'write pause', unit: 'ms' },
+  { name: 'readPauseMs', title: 'read pause', unit: 'ms' },
+  { name: 'missed', title: 'missed reads', unit: 'count' },
+];
 
 /** A row for each fault and client. A cell has the median, and in parentheses the worst run if that differs. */
 export function fullTable(faults: readonly ScenarioResult[]): Table {
@@ -34,30 +38,33 @@ export function fullTable(faults: readonly ScenarioResult[]): Table {
     Object.entries(productionRows).map(([client, label], i) => [
       i === 0 ? fault.title : '',
       label,
-      ...Object.keys(columns).map((name) =>
-        spread(valuesOf(fault, client, name), name.endsWith('Ms') ? formatSeconds : formatCount),
+      ...figures.map(({ name, unit }) =>
+        spread(valuesOf(fault, client, name), unit === 'ms' ? formatSeconds : formatCount),
       ),
     ]),
   );
-  return [['fault', 'client', ...Object.values(columns)], rows];
+  return [['fault', 'client', ...figures.map(({ title }) => title)], rows];
 }
 
-/** A row for each Redis client. A cell has the medians of the write pause and of the writes that went wrong. */
+/** A row for each Redis client, and a column for each of {@link headlineIds}. A cell has medians. */
 export function headlineTable(faults: readonly ScenarioResult[]): Table {
   const rows = Object.entries(productionRows)
     .filter(([client]) => /ioredis|node-redis/.test(client))
     .map(([client, label]) => [label, ...faults.map((fault) => impact(fault, client))]);
-  return [['client', ...faults.map(({ title }) => title)], rows];
+  return [['client', 'planned failover', 'crash', 'hung master'], rows];
 }
 
 function impact(fault: ScenarioResult, client: string): string {
   const pauses = valuesOf(fault, client, 'writePauseMs');
   if (pauses.length === 0) return '–';
-  const counts = ['lost', 'duplicated', 'rejected'].flatMap((name) => {
+  const pause = median(pauses);
+  const counts = ['lost', 'rejected', 'duplicated'].flatMap((name) => {
     const count = median(valuesOf(fault, client, name));
-    return count > 0 ? [`${formatCount(count)} ${name}`] : [];
+    // For a client that no longer writes, zeros would read as a good result.
+    const showsZero = name !== 'duplicated' && pause < Infinity;
+    return count > 0 || showsZero ? [`${formatCount(count)} ${name}`] : [];
   });
-  return [formatSeconds(median(pauses)), ...counts].join(', ');
+  return [...counts, formatSeconds(pause)].join(', ');
 }
 
 function spread(values: readonly number[], format: (value: number) => string): string {
@@ -69,11 +76,9 @@ function spread(values: readonly number[], format: (value: number) => string): s
 
 /** A pause that never ended is infinite, so that it counts as the worst run. */
 function valuesOf({ clients }: ScenarioResult, client: string, name: string): number[] {
-  return (
-    clients.find((one) => one.client === client)?.runs.map(({ figures }) => figures[name] ?? Infinity) ?? []
-  );
+  return clients.find((one) => one.client === client)?.runs.map((run) => run.figures[name] ?? Infinity) ?? [];
 }
 
 function formatSeconds(ms: number): string {
-  return ms === Infinity ? 'never' : `${(ms / 1000).toFixed(ms < 995 ? 2 : 1)} s`;
+  return ms === Infinity ? 'never recovers' : `${(ms / 1000).toFixed(ms < 995 ? 2 : 1)} s`;
 }

@@ -6,22 +6,14 @@ import { buildRelease } from '../production/release.ts';
 import type { RoundResult } from '../production/round.ts';
 import { runRounds } from '../production/run.ts';
 import { violationsOf } from '../production/verdict.ts';
-import { productionId, publishedFaults } from './production-tables.ts';
-import { type Quantity, resultOf, type Run, type ScenarioResult } from './results.ts';
-
-const figures: readonly Quantity[] = [
-  { name: 'writePauseMs', title: 'write pause', unit: 'ms' },
-  { name: 'readPauseMs', title: 'read pause', unit: 'ms' },
-  { name: 'lost', title: 'lost', unit: 'count' },
-  { name: 'duplicated', title: 'duplicated', unit: 'count' },
-  { name: 'rejected', title: 'rejected', unit: 'count' },
-  { name: 'missed', title: 'failed reads', unit: 'count' },
-];
+import { figures, productionId, publishedFaults } from './production-tables.ts';
+import { resultOf, type Run, type ScenarioResult } from './results.ts';
 
 /** Measures the production deployment. All clients go through the same faults, each in its own process. */
 export async function measureProduction(
   specs: readonly ClientSpec[],
   runs: number,
+  keys: number,
 ): Promise<ScenarioResult[]> {
   const release = await buildRelease();
   const rounds = Array.from({ length: runs }, (_, i) => i + 1).flatMap((number) =>
@@ -35,7 +27,7 @@ export async function measureProduction(
       workloads: [name],
     })),
     cli: release.cli,
-    keys: 1_000_000,
+    keys,
     rate: 100,
     demoteEarly: false,
     onResult: (result) => {
@@ -61,6 +53,7 @@ export async function measureProduction(
 }
 
 function runOf(outcome: ClientOutcome, index: number): Run {
-  const { writePauseMs, readPauseMs, lost, duplicated, rejected, missed } = outcome;
-  return { run: index + 1, figures: { writePauseMs, readPauseMs, lost, duplicated, rejected, missed } };
+  const { writePauseMs, readPauseMs, lost, duplicated, hung, missed } = outcome;
+  const rejected = outcome.rejected - hung;
+  return { run: index + 1, figures: { writePauseMs, readPauseMs, lost, duplicated, rejected, hung, missed } };
 }

@@ -12,9 +12,10 @@ import {
   guardRows,
   lagsMs,
   partitionRows,
+  pubSubRows,
 } from './plan.ts';
-import { fullTable, headlineTable, productionIds } from './production-tables.ts';
-import { medianOf, type Results, type ScenarioResult } from './results.ts';
+import { fullTable, headlineIds, headlineTable, productionIds } from './production-tables.ts';
+import { medianOf, type Results, type ScenarioResult, sectionNames } from './results.ts';
 import { publishedLoads } from './throughput/loads.ts';
 import { costTable, ratioTable } from './throughput/tables.ts';
 
@@ -23,10 +24,9 @@ const files = ['README.md', 'docs/benchmark.md'];
 
 /** Updates the tables in the documentation for which there are new results. */
 export function writeReport(results: Results): void {
-  const tables = tablesOf(results);
   for (const file of files) {
     const text = readFileSync(`${root}${file}`, 'utf8');
-    writeFileSync(`${root}${file}`, withTables(text, tables));
+    writeFileSync(`${root}${file}`, withTables(text, tablesOf(results, text)));
   }
   spawnSync(`${root}node_modules/.bin/oxfmt`, files, { cwd: root, stdio: 'inherit' });
 }
@@ -41,7 +41,7 @@ export function withTables(text: string, tables: Readonly<Record<string, string 
 }
 
 /** The Markdown tables by name. A table is `undefined` if any of its scenarios was not measured. */
-export function tablesOf(results: Results): Record<string, string | undefined> {
+export function tablesOf(results: Results, page: string = ''): Record<string, string | undefined> {
   const all = Object.values(results.sections).flat();
   const find = (id: string): ScenarioResult | undefined => all.find(({ scenario }) => scenario === id);
   /** Renders a table from the results of `ids`. */
@@ -55,8 +55,9 @@ export function tablesOf(results: Results): Record<string, string | undefined> {
   const loadIds = publishedLoads.map(({ id }) => id);
   return {
     production: from(productionIds, (...faults) => markdown(...fullTable(faults))),
-    headline: from(productionIds, (...faults) => markdown(...headlineTable(faults))),
-    ...machineLines(results),
+    headline: from(headlineIds, (...faults) => markdown(...headlineTable(faults))),
+    machines: machineLines(results, page),
+    pubsub: from(['pubsub'], pubSubTable),
     failovers: from(['S15', 'S3', 'S1', 'S2'], (bulk, ...faults) =>
       table(failoverRows, { ...byFault(faults, impact), 'planned, 5,000 in flight': losses(bulk) }),
     ),
@@ -83,14 +84,24 @@ export function tablesOf(results: Results): Record<string, string | undefined> {
   };
 }
 
-/** Each section has its own line, because sections can be measured at different times and on different machines. */
-function machineLines({ sections, startedAt, machine }: Results): Record<string, string> {
-  return Object.fromEntries(
-    Object.keys(sections).map((name) => [
-      `${name}Machine`,
-      `\`${name}\`, measured on ${startedAt.slice(0, 10)}: ${machine}.`,
-    ]),
+/** One line for each date and machine. Sections that were not measured keep what the page says about them. */
+function machineLines({ sections, startedAt, machine }: Results, page: string): string {
+  const sectionsBySetup = new Map<string, string[]>();
+  for (const name of sectionNames) {
+    const previous = new RegExp(`^- .*\`${name}\`.* measured on (.*)`, 'm').exec(page)?.[1];
+    const setup = name in sections ? `${startedAt.slice(0, 10)}: ${machine}.` : previous;
+    if (setup) sectionsBySetup.set(setup, [...(sectionsBySetup.get(setup) ?? []), `\`${name}\``]);
+  }
+  return [...sectionsBySetup]
+    .map(([setup, names]) => `- ${names.join(', ')}, measured on ${setup}`)
+    .join('\n');
+}
+
+function pubSubTable(result: ScenarioResult): string {
+  const cells = Object.keys(pubSubRows).map(
+    (client) => `${show(result, client, 'missed')} missed, ${show(result, client, 'duplicated')} duplicated`,
   );
+  return markdown(['', ...Object.values(pubSubRows)], [[result.title, ...cells]]);
 }
 
 /** Formats one client's result. */
@@ -116,7 +127,7 @@ function counts(result: ScenarioResult): Record<string, Cell> {
     (name: string): Cell =>
     (client) =>
       show(result, client, name);
-  return { acknowledged: count('acked'), lost: count('lost'), failed: count('failed') };
+  return { acknowledged: count('acked'), lost: count('lost'), rejected: count('rejected') };
 }
 
 function cacheImpact(result: ScenarioResult): Cell {
@@ -153,12 +164,12 @@ function formatRatio(ratio: number): string {
   return `${ratio.toFixed(2)}×`;
 }
 
-/** The write downtime, followed by the lost and failed writes, if any. */
+/** The write pause, followed by the lost and rejected writes, if any. */
 function impact(result: ScenarioResult): Cell {
   return (client) => {
     const ms = medianOf(result, client, 'outage');
     if (ms === undefined) return notMeasured;
-    return [ms === null ? 'never' : formatMs(ms), ...lossesOf(result, client)].join(', ');
+    return [ms === null ? 'never recovers' : formatMs(ms), ...lossesOf(result, client)].join(', ');
   };
 }
 
@@ -170,7 +181,7 @@ function losses(result: ScenarioResult): Cell {
 }
 
 function lossesOf(result: ScenarioResult, client: string): string[] {
-  return ['lost', 'failed', 'hung'].flatMap((name) => {
+  return ['lost', 'rejected', 'hung'].flatMap((name) => {
     const value = medianOf(result, client, name);
     return value ? [`${formatCount(value)} ${name}`] : [];
   });

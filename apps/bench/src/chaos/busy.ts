@@ -20,7 +20,7 @@ const defaultClients = ['switchmaster-ioredis6', 'switchmaster-node-redis6-defau
 
 const options = parseCommandLine(
   new Command('chaos busy')
-    .description('Counts lost and failed writes in planned failovers of a busy client process.')
+    .description('Counts lost and rejected writes in planned failovers of a busy client process.')
     .addOption(
       listOption('--client <names>', 'clients to test', clients).default(
         defaultClients,
@@ -68,6 +68,6 @@ function formatOutcomes(outcomes: readonly BusyOutcome[]): string {
     formatCount(outcomes.reduce((all, outcome) => all + outcome[key], 0));
   const withLoss = outcomes.filter(({ lost }) => lost > 0).length;
   const longestMs = formatCount(Math.max(...outcomes.map(({ maxStallMs }) => maxStallMs)));
-  const writes = `${sum('acked')} acknowledged, ${sum('lost')} lost in ${withLoss} failovers, ${sum('failed')} failed`;
+  const writes = `${sum('acked')} acknowledged, ${sum('lost')} lost in ${withLoss} failovers, ${sum('failed')} rejected`;
   return `${outcomes.length} failovers, ${writes}; longest event-loop stall ${longestMs} ms`;
 }

@@ -1,35 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DurableWriteOptions, ResolverOptions } from '@switchmaster/core';
-import { createRedis } from '@switchmaster/ioredis';
-import { createClient } from '@switchmaster/node-redis';
 import { type Cluster, type ClusterNode, startCluster, Writer } from '@switchmaster/testing';
-
-/** A client that is writing when its master is killed. */
-interface CrashClient {
-  set(key: string, value: string): Promise<unknown>;
-  close(): void;
-}
-
-type Connect = (source: ResolverOptions, durable: DurableWriteOptions | undefined) => Promise<CrashClient>;
+import { ioredis } from '../clients/ioredis.ts';
+import { nodeRedis } from '../clients/node-redis.ts';
 
 export type ClientName = 'ioredis' | 'node-redis';
 
-const clients: Readonly<Record<ClientName, Connect>> = {
-  ioredis: async (source, durable) => {
-    const redis = createRedis(source, { durable });
-    redis.on('error', () => {});
-    await redis.ping();
-    return { set: (key, value) => redis.set(key, value), close: () => redis.disconnect() };
-  },
-  'node-redis': async (source, durable) => {
-    const client = createClient(source, { durable });
-    client.on('error', () => {});
-    await client.connect();
-    return { set: (key, value) => client.set(key, value), close: () => client.destroy() };
-  },
-};
-
-export const clientNames: readonly ClientName[] = Object.keys(clients) as ClientName[];
+export const clientNames: readonly ClientName[] = ['ioredis', 'node-redis'];
 
 /** The client library, and whether its writes wait for replicas. */
 export interface WriterSetup {
@@ -42,8 +19,8 @@ export interface CrashStats {
   readonly setup: WriterSetup;
   readonly acked: number;
   readonly lost: number;
-  /** Rejected, because no replica confirmed the write or the connection was lost. */
-  readonly failed: number;
+  /** No replica confirmed the write or the connection was lost. */
+  readonly rejected: number;
 }
 
 /** Simulated replication latency. Without it, no write would be unreplicated when the master is killed. */
@@ -88,10 +65,12 @@ export async function crashWhileWriting(
       host === announced.host && port === announced.port;
     return cluster.nodes.find(matches)?.addresses.listen ?? announced;
   };
-  const client = await clients[setup.client](
-    { name, sentinels: cluster.sentinels, mapAddress },
-    setup.durable,
-  );
+  const { durable } = setup;
+  const connect =
+    setup.client === 'ioredis'
+      ? ioredis('ioredis6', { mapAddress }, { durable })
+      : nodeRedis({ durable }, { mapAddress });
+  const client = await connect({ name, sentinels: cluster.sentinels, address: old });
   try {
     const writer = new Writer({
       set: (key, value) => client.set(key, value),
@@ -110,7 +89,7 @@ export async function crashWhileWriting(
     const { acked, lost, failed } = await writer.check(
       async (keys) => (await master.command('MGET', ...keys)) as (string | null)[],
     );
-    return { setup, acked, lost, failed };
+    return { setup, acked, lost, rejected: failed };
   } finally {
     client.close();
   }

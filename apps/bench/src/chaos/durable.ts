@@ -40,11 +40,11 @@ for (const name of client) {
 
 function formatResults(all: readonly CrashStats[], setup: WriterSetup): string {
   const results = all.filter((result) => result.setup === setup);
-  const sum = (key: 'acked' | 'lost' | 'failed'): number =>
+  const sum = (key: 'acked' | 'lost' | 'rejected'): number =>
     results.reduce((total, result) => total + result[key], 0);
   const withLoss = results.filter(({ lost }) => lost > 0).length;
   const name = `${setup.client}, ${setup.durable ? 'durable' : 'plain'}`;
-  return `${name}: ${results.length} kills, ${sum('acked')} acknowledged, ${sum('lost')} of them lost in ${withLoss} kills, ${sum('failed')} rejected`;
+  return `${name}: ${results.length} kills, ${sum('acked')} acknowledged, ${sum('lost')} of them lost in ${withLoss} kills, ${sum('rejected')} rejected`;
 }
 
 /**

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { serverBinary } from '@switchmaster/testing';
 import { Command, Option } from 'commander';
 import type { ProcessSpec } from '../production/application-process.ts';
-import { formatRound, formatTotals } from '../production/format.ts';
+import { formatComparison, formatRound, formatTotals } from '../production/format.ts';
 import { type FaultKind, faultKinds, planRound } from '../production/plan.ts';
 import { buildRelease, current, type Release } from '../production/release.ts';
 import type { RoundResult } from '../production/round.ts';
@@ -29,7 +29,7 @@ interface Options {
 
 const command = new Command('chaos planned')
   .description(
-    'Runs failovers, crashes and restarts on the deployment of docs/production.md, and counts lost, duplicated and rejected writes, closed clients and missed reads.',
+    'Runs failovers, crashes, hangs and restarts on the deployment of docs/production.md, and counts lost, duplicated and rejected writes, closed clients and missed reads.',
   )
   .addOption(listOption('--kind <names>', 'faults, by default all that the server supports', faultKinds))
   .option(
@@ -83,7 +83,10 @@ for (const kind of kinds) {
     process.stdout.write(`${formatTotals(own, [current, ...against], colorsOf(process.stdout))}\n`);
   if (failed > 0) process.exitCode = 1;
 }
-for (const commit of against) for (const regression of regressionsOf(results, commit)) onError(regression);
+for (const commit of against) {
+  process.stdout.write(`\n${formatComparison(results, commit, colorsOf(process.stdout))}\n`);
+  for (const regression of regressionsOf(results, commit)) onError(regression);
+}
 
 function processesWith(release: Release): ProcessSpec[] {
   const clients = ['ioredis6', 'node-redis6-default', 'valkey-glide', 'proxy', 'cache-manager'];

@@ -15,6 +15,7 @@ export const clientSpecs: readonly ClientSpec[] = [
   ...comparedWith('plain-ioredis6', [
     ours('switchmaster-ioredis6', '@switchmaster/ioredis', ioredis('ioredis6')),
     peer('ioredis6', builtIn, ioredisSentinel('ioredis6')),
+    peer('ioredis6-detector', '`failoverDetector`', ioredisSentinel('ioredis6', { failoverDetector: true })),
     peer('ioredis6-tuned', builtInTuned, ioredisSentinel('ioredis6', tunedIoredis)),
   ]),
   ...comparedWith('plain-node-redis6', [

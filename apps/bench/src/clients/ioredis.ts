@@ -105,6 +105,9 @@ async function ready(redis: Redis, { onEvent, onClosed }: ConnectOptions): Promi
     set: (key, value) => redis.set(key, value),
     get: (key) => redis.get(key),
     incr: (key) => redis.incr(key),
+    publish: (channel, message) => redis.publish(channel, message),
+    subscribe: (channel, listener) =>
+      redis.on('message', (_, text: string) => listener(text)).subscribe(channel),
     redis,
     close: () => redis.disconnect(),
   };

@@ -1,5 +1,5 @@
 import { subscribe } from 'node:diagnostics_channel';
-import type { SwitchEvent } from '@switchmaster/core';
+import type { ResolverOptions, SwitchEvent } from '@switchmaster/core';
 import type { FollowingOptions } from '@switchmaster/node-redis';
 import type { RedisClientOptions, RedisSentinelOptions } from 'redis';
 import type { Client, ClientSpec, Deployment, Login } from './types.ts';
@@ -7,7 +7,10 @@ import type { Client, ClientSpec, Deployment, Login } from './types.ts';
 type Options = Pick<FollowingOptions<RedisClientOptions>, 'durable' | 'repeat' | 'readReplicas'>;
 
 /** node-redis with switchmaster. */
-export function nodeRedis(options: Options = {}): ClientSpec['connect'] {
+export function nodeRedis(
+  options: Options = {},
+  resolver: Partial<ResolverOptions> = {},
+): ClientSpec['connect'] {
   return async ({ name, sentinels, access }, { role, onEvent, onClosed } = {}) => {
     const { createClient } = await import('@switchmaster/node-redis');
     // node-redis does not expose the address it is connected to.
@@ -16,7 +19,7 @@ export function nodeRedis(options: Options = {}): ClientSpec['connect'] {
       const { host, port } = (event as SwitchEvent).to;
       master = `${host}:${port}`;
     });
-    const client = createClient({ name, sentinels, ...access }, { ...options, role });
+    const client = createClient({ name, sentinels, ...access, ...resolver }, { ...options, role });
     client.on('reconnecting', () => onEvent?.({ kind: 'disconnected' }));
     // A planned move also emits `reconnecting`, but no `error`.
     client.on('error', () => onClosed?.());
@@ -79,6 +82,8 @@ interface Commands {
   set: (key: string, value: string) => Promise<unknown>;
   get: (key: string) => Promise<unknown>;
   incr: (key: string) => Promise<unknown>;
+  publish: (channel: string, message: string) => Promise<unknown>;
+  subscribe: (channel: string, listener: (message: string) => void) => Promise<unknown>;
   destroy(): unknown;
   on(event: 'error', listener: () => void): unknown;
   connect(): Promise<unknown>;
@@ -92,6 +97,8 @@ async function connected(client: Commands): Promise<Client> {
     set: (key, value) => client.set(key, value),
     get: (key) => client.get(key),
     incr: (key) => client.incr(key),
+    publish: (channel, message) => client.publish(channel, message),
+    subscribe: (channel, listener) => client.subscribe(channel, listener),
     close: () => client.destroy(),
   };
 }

@@ -35,6 +35,9 @@ export interface Client {
   get(key: string): Promise<unknown>;
   /** Not available on a cache store. */
   incr?(key: string): Promise<unknown>;
+  /** ioredis and node-redis only. */
+  publish?(channel: string, message: string): Promise<unknown>;
+  subscribe?(channel: string, listener: (message: string) => void): Promise<unknown>;
   /** The client itself, if it is an ioredis client. */
   readonly redis?: Redis;
   /** Cache stores only. */

@@ -79,7 +79,7 @@ export function exitCode(outcomes: readonly Outcome[]): 0 | 1 {
 
 // Minimum terminal width for wide column gaps.
 const wideTerminal = 90;
-const headings = ['fault', 'client', 'acknowledged', 'lost', 'failed', 'hung', 'outage'];
+const headings = ['fault', 'client', 'acknowledged', 'lost', 'rejected', 'hung', 'outage'];
 
 export function renderOutcomes(outcomes: readonly Outcome[], width: number, colors: Colors): string {
   const highlight = (value: number): string =>
@@ -119,7 +119,7 @@ function summarize(outcome: Outcome, colors: Colors): string {
   const { lost, failed, hung, longestGapMs, superseded } = outcome;
   const problems = [
     ...(lost > 0 ? [`lost ${formatCount(lost)} acknowledged writes`] : []),
-    ...(failed > 0 ? [`failed ${formatCount(failed)} writes`] : []),
+    ...(failed > 0 ? [`${formatCount(failed)} writes were rejected`] : []),
     ...(hung > 0 ? [`${formatCount(hung)} writes never got a reply`] : []),
   ];
   const paint = problems.length > 0 ? colors.red : isOurs(outcome) ? colors.green : colors.reset;

@@ -97,7 +97,7 @@ function finalRow(name: string, result: WriterResult, faultAt: number, endMs: nu
   const outage = outageOf(acks, { from: faultAt, to: faultAt + endMs });
   const problems = [
     lost && `${formatCount(lost)} lost`,
-    failed && `${formatCount(failed)} failed`,
+    failed && `${formatCount(failed)} rejected`,
     hung && `${formatCount(hung)} hung`,
   ];
   const problem = problems.find(Boolean) || undefined;

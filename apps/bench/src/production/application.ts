@@ -58,7 +58,8 @@ export class Application {
   async resumed(timeoutMs: number): Promise<void> {
     const since = Date.now();
     for (const traffic of this.#traffic.values())
-      while (!traffic.hasWrittenSince(since) && Date.now() < since + timeoutMs) await sleep(50);
+      while (traffic.isRunning && !traffic.hasWrittenSince(since) && Date.now() < since + timeoutMs)
+        await sleep(50);
   }
 
   async stop(): Promise<void> {

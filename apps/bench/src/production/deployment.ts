@@ -18,6 +18,8 @@ const [common = '', replica = '', sentinel = ''] = [...page.matchAll(/^```(\w*)\
 /** The files of the host `s2`, as the page has them. */
 export const documented: ConfigFiles = { node: common + replica, sentinel: common + sentinel };
 
+export const downAfterMs: number = Number(/down-after-milliseconds \S+ (\d+)/.exec(sentinel)?.[1]);
+
 /** Allows for a split vote, which the sentinels repeat after a minute. */
 export const serverWait = { timeoutMs: 150_000, intervalMs: 250 } as const;
 
@@ -64,6 +66,14 @@ export function cliEnvironment(cluster: Cluster, user: User): NodeJS.ProcessEnv 
     ];
   });
   return { ...process.env, ...Object.fromEntries(variables) };
+}
+
+/** Also rewrites the files, so that a restarted node keeps the setting. */
+export async function setMinReplicas({ nodes }: Cluster, count: number): Promise<void> {
+  for (const node of nodes) {
+    await node.command('CONFIG', 'SET', 'min-replicas-to-write', count);
+    await node.command('CONFIG', 'REWRITE');
+  }
 }
 
 /** Writes keys with distinct values of 40 bytes. */

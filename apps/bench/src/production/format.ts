@@ -14,13 +14,15 @@ const stallWindowMs = 3000;
 
 /** What each client noticed. A failure or a duplicate of the working tree adds a trace, as does `tracesAll`. */
 export function formatRound(result: RoundResult, failures: readonly string[], tracesAll: boolean): string {
-  const { kind, number, leaderDistance, hasPlainClients } = result.round;
+  const { kind, number, leaderDistance, hasPlainClients, hasMinReplicas } = result.round;
   const title = [
     `${failures.length > 0 ? 'FAILED' : 'ok    '} ${kind} ${number}`,
-    ...(leaderDistance === 0 && (kind === 'failover' || kind === 'coordinated')
+    ...(leaderDistance === 0 && ['failover', 'coordinated', 'frozen-leader'].includes(kind)
       ? ["leader on the master's host"]
       : []),
     ...(hasPlainClients ? ['with plain clients'] : []),
+    ...(hasMinReplicas ? [] : ['without min-replicas-to-write']),
+    ...(result.hasNewMaster ? [] : ['the master stayed']),
   ].join(', ');
   const details = result.processes.flatMap((process) => {
     const lines = process.clients.flatMap((client) => formatClient(process, client));
@@ -36,6 +38,7 @@ export function formatRound(result: RoundResult, failures: readonly string[], tr
 
 function formatClient(process: ProcessOutcome, client: ClientOutcome): string[] {
   const found = counters.filter((name) => client[name] > 0).map((name) => `${client[name]} ${name}`);
+  if (client.writePauseMs === null) found.unshift(`never recovered (${client.hung} writes got no reply)`);
   return found.length === 0
     ? []
     : [`${labelOf(process, client).join(', ')}: ${[...found, ...client.errors].join(', ')}`];
@@ -112,9 +115,31 @@ export function formatTotals(
   return renderTable(rows, { headings, textColumns: 2, gap: 2, colors });
 }
 
+/** A row for each kind of fault. A cell has the working tree's total, and then the release's. */
+export function formatComparison(results: readonly RoundResult[], release: string, colors: Colors): string {
+  const timeouts = ({ client, timedOut }: ClientOutcome): number =>
+    client.includes('node-redis') ? timedOut : 0;
+  const columns: Record<string, (client: ClientOutcome) => number> = {
+    lost: ({ lost }) => lost,
+    duplicated: ({ duplicated }) => duplicated,
+    "rejected by node-redis' timeout": timeouts,
+    'rejected otherwise': (client) => client.rejected - timeouts(client),
+  };
+  const rows = [...new Set(results.map(({ round }) => round.kind))].map((kind) => {
+    const own = results.filter(({ round }) => round.kind === kind);
+    const sides = [current, release].map((name) => processesOf(own, name).flatMap(({ clients }) => clients));
+    const totals = Object.values(columns).map((count) =>
+      sides.map((side) => formatCount(sumOf(side, count))),
+    );
+    return [kind, ...totals.map((pair) => pair.join(' / '))];
+  });
+  const headings = [`${current} / ${release}`, ...Object.keys(columns)];
+  return renderTable(rows, { headings, textColumns: 1, gap: 3, colors });
+}
+
 function rowOf(label: readonly string[], outcomes: readonly ClientOutcome[]): string[] {
   const totals = (['acked', ...counters] as const).map((name) => sumOf(outcomes, (one) => one[name]));
   const pauses = outcomes.map(({ writePauseMs }) => writePauseMs ?? Infinity);
-  const readPause = median(outcomes.map(({ readPauseMs }) => readPauseMs));
+  const readPause = median(outcomes.map(({ readPauseMs }) => readPauseMs ?? Infinity));
   return [...label, ...[...totals, median(pauses), Math.max(...pauses), readPause].map(formatCount)];
 }

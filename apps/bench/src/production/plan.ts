@@ -7,14 +7,22 @@ export const faultKinds = [
   'coordinated',
   'crash',
   'guarded-crash',
+  'hang',
   'restart',
   'lossy-restart',
+  'late-restart',
+  'frozen-leader',
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
 
 export function isPlanned(kind: FaultKind): boolean {
   return kind === 'switchover' || kind === 'failover' || kind === 'coordinated';
+}
+
+/** Whether the fault can leave two masters, of which the sentinels later discard one. */
+export function isInterrupted(kind: FaultKind): boolean {
+  return kind === 'late-restart' || kind === 'frozen-leader';
 }
 
 /** One fault, and what accompanies it. It is the same for every release. Times are relative to the fault. */
@@ -31,6 +39,10 @@ export interface Round {
   readonly startMs: number;
   /** Plain clients lose writes, so a false alert shows only in a round without them. */
   readonly hasPlainClients: boolean;
+  /** `min-replicas-to-write` hides writes to the wrong master, so every other interrupted failover runs without it. */
+  readonly hasMinReplicas: boolean;
+  /** How long before the end of `down-after-milliseconds` a late restart begins. */
+  readonly restartLeadMs: number;
 }
 
 /** The number is also the seed. With a `maxStallMs` of 0, no process is stalled. */
@@ -55,6 +67,9 @@ export function planRound(kind: FaultKind, number: number, maxStallMs: number = 
     startMs: random.int(0, 1500),
     stalls: stallsOf(number),
     proxyStalls: stallsOf(-number - 1),
-    hasPlainClients: number % 2 === 1,
+    // Plain ioredis does not recover from a hang, so the round would only wait for its timeout.
+    hasPlainClients: number % 2 === 1 && kind !== 'hang',
+    hasMinReplicas: number % 2 === 0 || !isInterrupted(kind),
+    restartLeadMs: random.int(300, 1000),
   };
 }

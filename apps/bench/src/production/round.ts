@@ -1,12 +1,12 @@
 // One round: the clients write, a fault is injected, the deployment is restored, and every write is looked up.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ClusterNode, until } from '@switchmaster/testing';
+import { until } from '@switchmaster/testing';
 import type { ApplicationProcess, ProcessOutcome } from './application-process.ts';
-import { serverWait, settle } from './deployment.ts';
+import { serverWait, setMinReplicas, settle } from './deployment.ts';
 import { serverEvents, type TraceEvent } from './events.ts';
 import { faults, type Target } from './faults.ts';
-import { isPlanned, type Round } from './plan.ts';
+import { isInterrupted, isPlanned, type Round } from './plan.ts';
 
 export interface RoundOptions {
   /** Writes per second of each client, and as many reads. */
@@ -15,8 +15,9 @@ export interface RoundOptions {
   readonly demoteEarly: boolean;
 }
 
-export interface RoundResult {
+export interface RoundResult extends Pick<RoundOptions, 'rate'> {
   readonly round: Round;
+  readonly hasNewMaster: boolean;
   /** Unix time in milliseconds. */
   readonly faultAt: number;
   readonly processes: readonly ProcessOutcome[];
@@ -38,20 +39,29 @@ export async function runRound(
   children: readonly ApplicationProcess[],
   options: RoundOptions,
 ): Promise<RoundResult> {
+  const { cluster, master: old } = target;
+  if (!round.hasMinReplicas) await setMinReplicas(cluster, 0);
   // The servers' timers fire once a second. Without an offset, each fault would come at the same point of that period.
   const faultAt = Date.now() + warmUpMs + ((round.number * 382) % 1000);
   const at: Scheduler = (ms, action) => sleep(Math.max(0, faultAt + ms - Date.now())).then(action);
   await Promise.all([
-    at(0, () => faults[round.kind](target)),
+    at(0, () => faults[round.kind](target, round)),
     ...children.map((child) => drive(child, round, target, options, at)),
     at(quietMs, () => {}),
   ]);
-  const master = await restore(round, target, children, options);
+  await awaitRecovery(round, target, children, options);
+  const stopAll = (): Promise<unknown> => Promise.all(children.map((child) => child.call('stop')));
+  // The restart closes the connections to a hung master, which would free the clients that still wait for it.
+  if (old.state === 'frozen') await stopAll();
+  if (old.state !== 'running') await cluster.restart(old);
+  const master = await settle(cluster);
   await Promise.all([resumed(children), sleep(finalLossMs)]);
   // All stop first, because the lookups of one process would pause the others.
-  await Promise.all(children.map((child) => child.call('stop')));
+  await stopAll();
   const processes = await Promise.all(children.map((child) => child.verify(master)));
-  return { round, faultAt, processes, serverEvents: serverEvents(target.cluster, faultAt) };
+  if (!round.hasMinReplicas) await setMinReplicas(cluster, 1);
+  const steps = serverEvents(cluster, faultAt);
+  return { round, rate: options.rate, hasNewMaster: master !== old, faultAt, processes, serverEvents: steps };
 }
 
 /** Runs an action this many milliseconds after the fault. */
@@ -73,28 +83,23 @@ async function drive(
   ]);
 }
 
-/** Lets the servers and the clients recover by themselves, and only then brings the old master back as a replica. */
-async function restore(
+/** Lets the servers and the clients recover by themselves. */
+async function awaitRecovery(
   { kind }: Round,
   { cluster, master: old }: Target,
   children: readonly ApplicationProcess[],
   { demoteEarly }: RoundOptions,
-): Promise<ClusterNode> {
-  if (isPlanned(kind)) {
-    await cluster.masterAfter(old, serverWait);
-    // A plain client may stay on the old master until its demotion.
-    await resumed(children.filter(({ spec }) => spec.role !== 'plain'));
+): Promise<void> {
+  if (isPlanned(kind) || old.state !== 'running') await cluster.masterAfter(old, serverWait);
+  // In a planned failover, a plain client may stay on the old master until its demotion.
+  await resumed(children.filter(({ spec }) => spec.role !== 'plain' || !isPlanned(kind)));
+  if (demoteEarly || !(isPlanned(kind) || isInterrupted(kind))) return;
+  const isDemoted = async (): Promise<boolean> => {
     // The demotion closes all connections, so a query can fail.
-    const isDemoted = async (): Promise<boolean> => (await old.role().catch(() => {})) === 'replica';
-    if (!demoteEarly) await until(isDemoted, { ...serverWait, what: `the demotion of ${old.address}` });
-  } else if (old.state === 'stopped') {
-    await cluster.masterAfter(old, serverWait);
-    await resumed(children);
-    await cluster.restart(old);
-  } else {
-    await resumed(children);
-  }
-  return await settle(cluster);
+    const roles = await Promise.all(cluster.nodes.map((node) => node.role().catch(() => {})));
+    return roles.filter((role) => role !== 'replica').length === 1;
+  };
+  await until(isDemoted, { ...serverWait, what: 'the demotion of the second master' });
 }
 
 function resumed(children: readonly ApplicationProcess[]): Promise<unknown> {

@@ -9,6 +9,7 @@ export interface Operation {
   readonly sentAt: number;
   settledAt?: number;
   error?: string;
+  isTimeout?: boolean;
 }
 
 /** A write, and how often it took effect. */
@@ -23,11 +24,13 @@ export interface TrafficResult {
   readonly rejected: number;
   /** Those that got no reply. */
   readonly hung: number;
-  /** Reads that failed, or for a cache, missed. */
+  /** Those that the library rejected with its `TimeoutError`. */
+  readonly timedOut: number;
+  /** Reads that were rejected, got no reply, or missed the cache. */
   readonly missed: number;
   /** The longest time without a write that survived. `null` if writes did not resume. */
   readonly writePauseMs: number | null;
-  readonly readPauseMs: number;
+  readonly readPauseMs: number | null;
   readonly errors: readonly string[];
   /** Every duplicated write, and the first few that were lost or rejected. */
   readonly traced: readonly CountedWrite[];
@@ -41,8 +44,8 @@ const maxTraced = 3;
 export class Traffic {
   readonly #workload: Workload;
   readonly #prefix: string;
-  readonly #writes: Operation[] = [];
-  readonly #reads: Operation[] = [];
+  #writes: Operation[] = [];
+  #reads: Operation[] = [];
   readonly #timer: NodeJS.Timeout;
   readonly #startedAt = Date.now();
   #stoppedAt = Infinity;
@@ -59,6 +62,10 @@ export class Traffic {
     );
   }
 
+  get isRunning(): boolean {
+    return this.#stoppedAt === Infinity;
+  }
+
   /** Starts one write and one read. */
   send(): void {
     const key = `${this.#prefix}${this.#writes.length}`;
@@ -72,17 +79,21 @@ export class Traffic {
   }
 
   async stop(): Promise<void> {
+    if (!this.isRunning) return;
     clearInterval(this.#timer);
     this.#stoppedAt = Date.now();
     const all = [...this.#writes, ...this.#reads];
     while (all.some(isPending) && Date.now() < this.#stoppedAt + hungAfterMs) await sleep(10);
+    // Later replies must not change the result.
+    this.#writes = structuredClone(this.#writes);
+    this.#reads = structuredClone(this.#reads);
   }
 
   /** Looks up every write. Call it after {@link stop}. */
   async verify(onMaster: ReadMany): Promise<TrafficResult> {
     const writes: CountedWrite[] = [];
     for (let from = 0; from < this.#writes.length; from += keysPerRead) {
-      const batch = structuredClone(this.#writes.slice(from, from + keysPerRead));
+      const batch = this.#writes.slice(from, from + keysPerRead);
       const counts = await this.#workload.count(
         batch.map(({ key }) => key),
         onMaster,
@@ -100,9 +111,12 @@ export class Traffic {
       duplicated: duplicated.length,
       rejected: rejected.length,
       hung: writes.filter(isPending).length,
+      timedOut: writes.filter(({ isTimeout }) => isTimeout).length,
       missed: this.#reads.filter((read) => !succeeded(read)).length,
       writePauseMs: hasResumed ? this.#pauseOf(survived) : null,
-      readPauseMs: this.#pauseOf(this.#reads.filter(succeeded)),
+      readPauseMs: this.#reads.slice(-10).some(succeeded)
+        ? this.#pauseOf(this.#reads.filter(succeeded))
+        : null,
       errors: [...new Set([...writes, ...this.#reads].flatMap(({ error }) => error ?? []))].slice(
         0,
         maxTraced,
@@ -124,6 +138,7 @@ async function record(operations: Operation[], key: string, run: () => unknown):
     await run();
   } catch (error) {
     operation.error = error instanceof Error ? error.message || error.constructor.name : String(error);
+    operation.isTimeout = error instanceof Error && error.constructor.name === 'TimeoutError';
   }
   operation.settledAt = Date.now();
 }

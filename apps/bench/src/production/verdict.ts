@@ -3,20 +3,32 @@
 import { sumOf } from '../util/numbers.ts';
 import type { ProcessOutcome } from './application-process.ts';
 import { lossAlerts } from './events.ts';
-import { isPlanned } from './plan.ts';
+import { isInterrupted, isPlanned } from './plan.ts';
 import { current } from './release.ts';
 import type { RoundResult } from './round.ts';
 
 export const counters = ['lost', 'duplicated', 'rejected', 'closed', 'missed'] as const;
 
+/** An early move lasts 1.5 s. The rest allows for the writes that were queued before it, and for a late timer. */
+const maxLostSeconds = 2;
+
+/** How many acknowledged writes a client may lose. Clients write at a steady rate, so a queue counts with its age. */
+function maxLostIn({ round: { kind, hasMinReplicas, leaderDistance }, rate }: RoundResult): number {
+  if (isPlanned(kind)) return 0;
+  // The candidate has no replica. And with a leader on the master's host, clients wait for the announcement.
+  if (kind === 'frozen-leader' && (hasMinReplicas || leaderDistance === 0)) return 0;
+  return isInterrupted(kind) ? maxLostSeconds * rate : Infinity;
+}
+
 /** What must never happen, however busy the machine is. */
 export function violationsOf(result: RoundResult): string[] {
+  const maxLost = maxLostIn(result);
   return processesOf([result], current).flatMap((process) => [
     ...(hasUnreportedLoss(process, result)
       ? [`the ${process.role} process reported no loss, but writes were lost`]
       : []),
     ...process.clients.flatMap(({ client, lost, hung, writePauseMs }) => [
-      ...(lost > 0 && isPlanned(result.round.kind) ? [`${client} lost writes in a planned failover`] : []),
+      ...(lost > maxLost ? [`${client} lost writes: ${lost}, where at most ${maxLost} may be lost`] : []),
       ...(hung > 0 ? [`${client} left writes without a reply`] : []),
       ...(writePauseMs === null ? [`${client} did not resume`] : []),
     ]),
