@@ -1,12 +1,15 @@
 import { readdirSync, rmSync } from 'node:fs';
 
-const folder = '/tmp';
-
 /** Valkey GLIDE leaves a Unix socket file behind for each process. Removes those of processes that have exited. */
-export function removeGlideLeftovers() {
+export function removeGlideLeftovers(folder = '/tmp') {
   for (const name of readdirSync(folder)) {
     const [, pid] = /^glide-socket-(\d+)-/.exec(name) ?? [];
-    if (pid !== undefined && !isRunning(Number(pid))) rmSync(`${folder}/${name}`, { force: true });
+    if (pid === undefined || isRunning(Number(pid))) continue;
+    try {
+      rmSync(`${folder}/${name}`);
+    } catch {
+      // The file belongs to another user, or another run has just removed it.
+    }
   }
 }
 

@@ -48,7 +48,7 @@ const command = new Command('matrix')
   .configureHelp({ helpWidth: 80 })
   .parse();
 
-process.on('exit', removeGlideLeftovers);
+process.on('exit', () => removeGlideLeftovers());
 const defaults = { node: process.versions.node.split('.')[0], server: await ensureRedis(), level: 'all' };
 for (const cell of planCells(command.opts(), command.args)) {
   const { ok, summary } = runCell({ ...defaults, ...cell });

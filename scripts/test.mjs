@@ -1,6 +1,6 @@
 // pnpm test [--long | --all] [--watch] [Vitest arguments]
 //   Runs the named files, or else all tests except the slow ones (*.slow.test.ts). --long includes the slow ones.
-//   --all also runs every client in every scenario.
+//   --all also runs every client in every scenario. --reporter=default lists every file, as for named files.
 // pnpm test:browser [--screenshots] [Vitest arguments]
 //   Tests the example's page in Chromium. --screenshots regenerates the images of its README.
 
@@ -18,7 +18,7 @@ function takeFlag(option) {
 }
 
 // Vitest kills its workers with a signal, so they cannot clean up themselves.
-process.on('exit', removeGlideLeftovers);
+process.on('exit', () => removeGlideLeftovers());
 
 // Node.js reads the extra certificates at every start, which can take 0.2 s. The tests start hundreds of programs that
 // connect only locally.
@@ -44,6 +44,7 @@ if (takeFlag('--browser')) {
     );
   if (isShort) args.push('--mode=short');
   const level = isAll || isShort ? { SWITCHMASTER_TESTS: isAll ? 'all' : 'short' } : {};
-  if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift('--reporter=default');
+  const reporter = isNamed ? 'default' : './test/quiet-reporter.ts';
+  if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift(`--reporter=${reporter}`);
   await runNode([...vitest, '--reporter=./test/retry-reporter.ts', ...args], { ...local, ...level });
 }
