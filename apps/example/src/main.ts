@@ -1,4 +1,4 @@
-import { Command, InvalidArgumentError, Option } from 'commander';
+import { Command, InvalidArgumentError } from 'commander';
 import type { ExampleOptions } from './example.ts';
 
 const command = new Command('example')
@@ -9,9 +9,6 @@ const command = new Command('example')
   .option('--replicas <number>', 'number of replicas', integerParser(1, 8), 2)
   .option('--rate <number>', 'operations per second for each client', integerParser(1, 1000), 100)
   .option('--no-baselines', 'start only the clients that use switchmaster')
-  .addOption(
-    new Option('--no-contrasts', 'former name of --no-baselines').implies({ baselines: false }).hideHelp(),
-  )
   .option('--json', 'print the URL and the process ID as JSON')
   .configureHelp({ helpWidth: 80 })
   .allowExcessArguments(false)

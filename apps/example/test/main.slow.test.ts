@@ -23,7 +23,7 @@ test(
   { timeout: 3 * startTimeoutMs },
   async () => {
     // A low rate, so that the application stays responsive on a busy machine.
-    const program = run('--json', '--port', '0', '--rate', '1', '--no-contrasts');
+    const program = run('--json', '--port', '0', '--rate', '1', '--no-baselines');
     const line = await program.whileRunning(
       until(() => /^.*\n/.exec(program.stdout)?.[0], { timeoutMs: startTimeoutMs }),
     );
