@@ -53,11 +53,11 @@ export class Network {
   }
 
   /** Assigns the addresses of a new member, and starts its proxy if the cluster is proxied. */
-  async allocate(kind: 'node' | 'sentinel'): Promise<MemberAddresses> {
+  async allocate(kind: 'node' | 'sentinel', port?: number): Promise<MemberAddresses> {
     this.#members += 1;
     const number = this.#members;
     const { addressing, hostname, proxied } = this.#options;
-    const open = addressing === 'hosts' ? await this.#host(kind, number) : await this.#port();
+    const open = addressing === 'hosts' ? await this.#host(kind, number) : await this.#port(port);
     const announce = { host: hostname ?? open.host, port: open.port };
     if (!proxied) return { announce, listen: open, source: undefined };
     const addresses: MemberAddresses = { announce, ...(await this.#privateAddresses(number)) };
@@ -95,9 +95,9 @@ export class Network {
     await Promise.all([...this.#proxies.values()].map((proxy) => proxy.close()));
   }
 
-  async #port(): Promise<Address> {
+  async #port(port?: number): Promise<Address> {
     const { host } = this.#options;
-    return { host, port: await this.#reservations.port(host) };
+    return { host, port: port ?? (await this.#reservations.port(host)) };
   }
 
   async #host(kind: 'node' | 'sentinel', number: number): Promise<Address> {

@@ -77,9 +77,9 @@ export class Servers {
   }
 
   /** A sentinel that is not started yet. */
-  async sentinel(groups: readonly MonitoredGroup[]): Promise<ClusterSentinel> {
+  async sentinel(groups: readonly MonitoredGroup[], port?: number): Promise<ClusterSentinel> {
     const { sentinelPassword, sentinelUsers, sentinelConfig, downAfterMs, failoverTimeoutMs } = this.#options;
-    const addresses = await this.network.allocate('sentinel');
+    const addresses = await this.network.allocate('sentinel', port);
     const id = randomBytes(20).toString('hex');
     const config = sentinelConfigFile({
       ...addresses,

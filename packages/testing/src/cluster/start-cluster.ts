@@ -29,7 +29,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   for (let tries = 1; ; tries++) {
     const servers = new Servers(resolved);
     try {
-      return await start(resolved, servers);
+      return await startOn(resolved, servers);
     } catch (error) {
       await servers.close();
       if (!isPortTaken(error) || tries === startTries) throw error;
@@ -37,7 +37,11 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   }
 }
 
-async function start(options: ResolvedOptions, servers: Servers): Promise<Cluster> {
+export async function startOn(
+  options: ResolvedOptions,
+  servers: Servers,
+  sentinelPorts: readonly number[] = [],
+): Promise<Cluster> {
   const groups = await Promise.all(options.names.map((name) => startGroup(name, options, servers)));
   const monitored = groups.map(({ name, master, replicas }) => ({
     name,
@@ -47,7 +51,7 @@ async function start(options: ResolvedOptions, servers: Servers): Promise<Cluste
     epoch: 0,
   }));
   const sentinels = await Promise.all(
-    Array.from({ length: options.sentinels }, () => servers.sentinel(monitored)),
+    Array.from({ length: options.sentinels }, (_, i) => servers.sentinel(monitored, sentinelPorts[i])),
   );
   await Promise.all(sentinels.map((sentinel) => servers.launch(sentinel)));
   const nodes = groups.flatMap(({ master, replicas }) => [master, ...replicas]);

@@ -9,6 +9,9 @@ const firstPort = 20_000;
 const lastPort = 31_999;
 const tries = 200;
 
+/** The sentinels of the examples. A cluster never picks these ports, because applications may be dialing them. */
+export const documentedPorts: readonly number[] = [26_379, 26_380, 26_381];
+
 /**
  * Reserves ports and loopback addresses across all processes of this machine. A reservation outlives its server:
  * otherwise another cluster could take the port of a killed node, and the sentinels that still monitor that port would
@@ -23,7 +26,7 @@ export class Reservations {
     for (let i = 0; i < tries; i++) {
       const port = random(firstPort, lastPort);
       const name = `port-${port}`;
-      if (!this.#reserve(name)) continue;
+      if (documentedPorts.includes(port) || !this.#reserve(name)) continue;
       const free = await Promise.all(hosts.map((host) => isFree(host, port)));
       if (free.every(Boolean)) return port;
       this.#unreserve(name);
@@ -88,7 +91,7 @@ function isStale(path: string): boolean {
   }
 }
 
-function isFree(host: string, port: number): Promise<boolean> {
+export function isFree(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer();
     server.once('error', () => resolve(false));
