@@ -19,7 +19,8 @@ import {
 import { candidatePollDueAt } from './polling/candidate-connections.ts';
 import { earliestMoveAt } from './master/coordinated-failover.ts';
 import { discoveryDueAt, mayDiscover } from './master/discovery.ts';
-import { fewReplicasMs, updateShortage } from './holds/few-replicas.ts';
+import { fewReplicasMs } from './holds/expected-replicas.ts';
+import { updateShortage } from './holds/few-replicas.ts';
 import type { MoveReason } from './reporting/follower.ts';
 import { recordMasterInstance } from './identity/node-identity.ts';
 import { isKnownOnlyToLeader, needsOtherSentinelUntil } from './master/leader-on-master-host.ts';
@@ -251,6 +252,7 @@ function move(
     ...topology,
     master: to,
     masterInstance: undefined,
+    masterSince: topology.master ? now : undefined,
     offsets: noOffsets,
     failoverStart: undefined,
     verified: true,

@@ -4,6 +4,7 @@ import type { Restriction } from '../auth/permissions.ts';
 import { reportingSentinels, type SentinelView } from './master/consensus.ts';
 import { resolveAliases, learnAlias } from './identity/aliases.ts';
 import { hasAcknowledgedSync } from './polling/candidate-connections.ts';
+import { masterSinceAfter } from './holds/expected-replicas.ts';
 import { recordRefusal } from './holds/few-replicas.ts';
 import { trackLastWrite } from './loss/last-write.ts';
 import { beginOutage, endOutage } from './master/master-outage.ts';
@@ -292,7 +293,8 @@ function recordRole(
   const checked = verified ? recordAcknowledgedSync(endOutage(topology), now, emit) : topology;
   const restart = detectRestart(before, address, role, now);
   const current = restart ? { ...checked, restart, shortage: undefined } : checked;
-  return recordMasterInstance({ ...current, verified }, address, role, now, emit);
+  const masterSince = masterSinceAfter(current, last, verified ? role.replicas : undefined, now);
+  return recordMasterInstance({ ...current, verified, masterSince }, address, role, now, emit);
 }
 
 function recordAcknowledgedSync(topology: Topology, now: number, emit: (change: Change) => void): Topology {

@@ -229,7 +229,9 @@ export interface ReplicaShortage {
   readonly since: number;
   /** The number of replicas in the master's last reply. */
   readonly replicas: number;
-  /** When that number last rose; `-Infinity` if never. */
+  /** See {@link Replication.connectedReplicas}. `undefined` until a poll has included `INFO`. */
+  readonly connectedReplicas?: number | undefined;
+  /** When `replicas` last rose; `-Infinity` if never. */
   readonly joinedAt: number;
   /** When the master last rejected a write with `NOREPLICAS`; `-Infinity` if never. */
   readonly refusedAt: number;
@@ -266,6 +268,11 @@ export interface Topology {
   /** Maps the key of an alias to the node's canonical address. */
   readonly aliases: ReadonlyMap<string, NodeAddress>;
   readonly masterInstance: MasterInstance | undefined;
+  /**
+   * When this process saw the master take over, or return from an outage. If it saw neither, this is `undefined`, or
+   * `-Infinity` once the master has lost a replica, which shows that its start is not the cause of a shortage.
+   */
+  readonly masterSince: number | undefined;
   readonly offsets: Offsets;
   /** A failover whose leader has not selected a candidate yet. `at` is when the leader published `+try-failover`. */
   readonly failoverStart: { readonly leader: string; readonly at: number } | undefined;
@@ -310,6 +317,7 @@ export function emptyTopology(settings: Settings, now: number): Topology {
     roles: new Map(),
     aliases: new Map(),
     masterInstance: undefined,
+    masterSince: undefined,
     offsets: { samples: [] },
     failoverStart: undefined,
     failover: undefined,

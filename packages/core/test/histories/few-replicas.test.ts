@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { step } from '../../src/topology/decisions.ts';
+import { readOnlyMaster } from '../../src/topology/holds/few-replicas.ts';
 import { diagnose, diagnoseRejectedWrites } from '../../src/topology/reporting/diagnosis.ts';
 import type { ReportedReplica } from '../../src/topology/replies/sentinel-messages.ts';
 import {
@@ -183,6 +184,83 @@ cases('a master with min-replicas-to-write whose promotion was not seen', [
     actions: [start],
   },
 ]);
+
+/** A poll with `INFO` of a master that has no synchronized replica. */
+const polled =
+  (connectedReplicas: number, { address = A, startedBy = -60_000, runId = 'first' } = {}): ObservationAt =>
+  () => ({
+    type: 'role',
+    address,
+    role: {
+      ...{ kind: 'master', offset: 0, replicas: 0, wantsReplicas: true, connectedReplicas },
+      instance: { runId, peer: undefined, startedBy },
+    },
+  });
+
+cases('a replica that is up, but not synchronized', [
+  {
+    title: 'is not awaited without evidence that it will connect',
+    history: [...withReplicas, [10, polled(0)], [20, refuses(A), hasReplicas(A, 0)]],
+    actions: [start],
+  },
+  {
+    title: 'is awaited for one poll if the last reply had no INFO',
+    history: [...waiting, [12, polled(0)], [20, refuses(A)]],
+    actions: [...held, '12 release confirmed'],
+  },
+  {
+    title: 'is awaited while it synchronizes',
+    history: [...withReplicas, [10, polled(1)], [20, hasReplicas(A, 0)], [900, polled(0)]],
+    actions: [...held, '900 release confirmed'],
+  },
+  {
+    title: 'is awaited after a promotion',
+    history: [
+      ...settled,
+      [50, isDown(A), ...threeSentinels.map((one) => reports(one, B, 2, { replicas: [listed(C)] }))],
+      [60, polled(0, { address: B })],
+    ],
+    actions: [start, '50 hold announced', '60 move A→B announcement', '60 hold few-replicas'],
+  },
+  ...[{ masterAgeMs: 14_000 }, { leading: true }].map((fields) => ({
+    title: `is awaited by a new process if a sentinel reports ${JSON.stringify(fields)}`,
+    history: [...withReplicas, [10, reports('s1', A, 1, fields), polled(0)]] satisfies History,
+    actions: held,
+  })),
+  {
+    title: 'is not awaited long after the promotion',
+    history: [...withReplicas, [10, reports('s1', A, 1, { masterAgeMs: 15_000 }), polled(0)]],
+    actions: [start],
+  },
+  {
+    title: 'is awaited after an outage',
+    history: [...withReplicas, [8, isDown(A)], [10, polled(0)]],
+    actions: held,
+  },
+  {
+    title: 'is awaited after a restart, however long the master took to load its data',
+    history: [...withReplicas, [8, polled(0)], [10, polled(0, { runId: 'second' })]],
+    actions: [start, '10 reconnect', '10 hold few-replicas'],
+  },
+  {
+    title: 'is awaited by a new process in the first 15 s of the master',
+    history: [...withReplicas, [10, polled(0, { startedBy: -14_000 })], [1000, tick]],
+    actions: [...held, '1000 release confirmed'],
+  },
+  {
+    title: 'is not awaited in that time if it was connected before',
+    history: [...withReplicas, [8, hasReplicas(A, 2)], [10, polled(0, { startedBy: -3000 })]],
+    actions: [start],
+  },
+]);
+
+test('a master that lacks replicas serves reads, unless a majority has replaced it', () => {
+  expect(readOnlyMaster(runHistory(waiting).end)).toEqual(A);
+  const replaced = threeSentinels.map((one) => reports(one, B, 2));
+  const { end } = runHistory([...waiting, [20, ...replaced], [3000, tick]]);
+  expect(end.hold?.reason).toBe('few-replicas');
+  expect(readOnlyMaster(end)).toBeUndefined();
+});
 
 test('the end of the wait is reported once, and diagnosed until a replica connects', () => {
   const [expired, changes] = step(runHistory([...waiting, [15_000, tick]]).end, { type: 'tick' }, 15_010);

@@ -68,6 +68,7 @@ export const lost = (sentinel: string, lastSeenAt?: number): ObservationAt =>
 interface ReportFields {
   readonly leading?: boolean;
   readonly isMasterDown?: boolean;
+  readonly masterAgeMs?: number;
   readonly failover?: { readonly stage: FailoverStage; readonly candidate: NodeAddress };
   readonly of?: readonly string[];
   /** The peers that do not answer this sentinel's pings. */
@@ -98,6 +99,7 @@ export const reports =
       master,
       configEpoch,
       isMasterDown: fields.isMasterDown ?? false,
+      ...(fields.masterAgeMs !== undefined && { masterAgeMs: fields.masterAgeMs }),
       leading: fields.leading ?? fields.failover !== undefined,
       failover: fields.failover,
       replicas: fields.replicas ?? [],

@@ -9,6 +9,7 @@ import {
   isMaster,
   letter,
   listed,
+  readFrom,
   reports,
   reportsHistory,
   runHistory,
@@ -67,6 +68,16 @@ cases('the loss of a restart', [
   {
     title: 'is reported if no replica shows where the stream ended',
     history: [...saved, [210, ...[B, C].map((one) => reportsHistory(one, 'a', 550, replica))]],
+    actions: [...actions, '210 loss A unknown, final'],
+  },
+  {
+    title: 'is not ruled out by positions that the replicas had before the restart',
+    history: [
+      ...stopped.slice(0, -1),
+      [50, readFrom(B, C), ...[B, C].map((one) => reportsHistory(one, 'a', 600, replica))],
+      [200, loads(600)],
+      [210, ...[B, C].map((one) => reportsHistory(one, 'a', 700, replica))],
+    ],
     actions: [...actions, '210 loss A unknown, final'],
   },
   {

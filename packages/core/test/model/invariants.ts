@@ -2,7 +2,7 @@ import { addressKey, formatAddress, type NodeAddress } from '../../src/address.t
 import { majorityOf, voters, reportingSentinels } from '../../src/topology/master/consensus.ts';
 import type { PollTarget } from '../../src/topology/polling/poll-targets.ts';
 import { replacedId } from '../../src/topology/holds/holding.ts';
-import { fewReplicasMs } from '../../src/topology/holds/few-replicas.ts';
+import { fewReplicasMs } from '../../src/topology/holds/expected-replicas.ts';
 import { recreatedAfterMs } from '../../src/topology/selectors.ts';
 import type { Follower, HoldReason } from '../../src/topology/reporting/follower.ts';
 import type { Report } from '../../src/topology/replies/sentinel-messages.ts';

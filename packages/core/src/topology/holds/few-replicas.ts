@@ -1,19 +1,13 @@
 import { addressKey, type NodeAddress } from '../../address.ts';
-import { reportingSentinels } from '../master/consensus.ts';
 import { maxPolledReplicas } from '../master/discovery.ts';
 import { isReportedDown, isReportedExcluded, replicasOf } from '../replicas/replicas.ts';
-import { isMaster } from '../selectors.ts';
+import { fewReplicasMs, isReplicaExpected, isReplicaMissing } from './expected-replicas.ts';
 import type { Change, ReplicaShortage, RoleReport, Topology } from '../topology.ts';
 
 /*
- * With `min-replicas-to-write`, a master rejects writes until enough replicas have synchronized. Writes wait while
- * another node is up that can still become its replica. This follows from the servers' state alone, so it is the same
- * after a failover, after a restart, and in a process that has just started. Each shortage has one time limit, which
- * runs from when the master is first seen to reject writes.
+ * With `min-replicas-to-write`, a master rejects writes until enough replicas have synchronized. Writes wait while a
+ * replica is expected. Each shortage has one time limit, which runs from when the master is first seen to reject writes.
  */
-
-/** The only available replica may be the old master, which Sentinel demotes after 10 s. */
-export const fewReplicasMs = 15_000;
 
 /** A master can list a new replica a second before it counts it, and an earlier rejection can be read late. */
 const joiningMs = 1500;
@@ -51,7 +45,8 @@ export function updateShortage(topology: Topology, now: number, emit: Emit): Top
   if (!master || !known) return topology.lacksReplicas ? { ...topology, lacksReplicas: false } : topology;
   if (master.replicas < known.replicas) emit(refreshReports);
   const joinedAt = master.replicas > known.replicas ? now : known.joinedAt;
-  const shortage = { ...known, replicas: master.replicas, joinedAt };
+  const { replicas, connectedReplicas = known.connectedReplicas } = master;
+  const shortage = { ...known, replicas, connectedReplicas, joinedAt };
   if (now >= shortage.since + fewReplicasMs)
     return { ...topology, lacksReplicas: false, shortage: afterLimit(topology, master, shortage, now, emit) };
   const lacksReplicas = shouldWait(topology, master, shortage, now);
@@ -118,7 +113,7 @@ function shouldWait(
   if (!rejectsWrites(master, shortage, now)) return false;
   const retryAt = refusedAt === since ? refusedAt : refusedAt + retryMs;
   if (master.replicas > 0 && master.at >= retryAt) return false;
-  return now < joinedAt + joiningMs || isReplicaExpected(topology, master);
+  return now < joinedAt + joiningMs || isReplicaExpected(topology, shortage, now);
 }
 
 function afterLimit(
@@ -137,7 +132,7 @@ function afterLimit(
   // A write that is being retried must not start another limit, whatever the last poll shows.
   if (now < refusedAt + refusalValidMs.withReplicas) return shortage;
   // A client that writes rarely must not wait for the same replica again.
-  const isStillMissing = joinedAt < since + fewReplicasMs && isReplicaExpected(topology, master);
+  const isStillMissing = joinedAt < since + fewReplicasMs && isReplicaMissing(topology, shortage);
   return stage === 'overdue' && isStillMissing ? shortage : undefined;
 }
 
@@ -151,22 +146,4 @@ function rejectsWrites(master: MasterReport, { joinedAt, refusedAt }: ReplicaSho
     master.history !== undefined && master.wantsReplicas === false && master.at >= refusedAt + retryMs;
   const validMs = refusalValidMs[master.replicas > 0 ? 'withReplicas' : 'withoutReplicas'];
   return !isTurnedOff && refusedAt >= joinedAt && now < refusedAt + validMs;
-}
-
-/** Whether a node is up that is not yet a replica of the master. A node's own reply overrides the sentinels. */
-function isReplicaExpected(topology: Topology, { replicas }: MasterReport): boolean {
-  const isUp = (address: NodeAddress, isReportedUp: boolean): boolean => {
-    const role = topology.roles.get(addressKey(address));
-    return role ? role.kind !== 'unreachable' : isReportedUp;
-  };
-  // Until the sentinels have switched, they do not list the old master as a replica.
-  const isOldMasterUp =
-    topology.formerMasters.some(({ address }) => isUp(address, false)) ||
-    reportingSentinels(topology.sentinels).some(
-      ([, { master, isMasterDown }]) => master && !isMaster(topology, master) && isUp(master, !isMasterDown),
-    );
-  return (
-    isOldMasterUp ||
-    replicasOf(topology).filter((one) => isUp(one, !isReportedDown(topology, one))).length > replicas
-  );
 }

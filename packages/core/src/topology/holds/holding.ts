@@ -1,6 +1,6 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
 import { majorityOf, reportedMasters, voters, type ReportedMaster } from '../master/consensus.ts';
-import { fewReplicasMs } from './few-replicas.ts';
+import { fewReplicasMs } from './expected-replicas.ts';
 import type { HoldReason, ReleaseReason } from '../reporting/follower.ts';
 import { earlyHoldDueAt, holdDueAt } from './hold-timing.ts';
 import {

@@ -27,7 +27,16 @@ it.each([
     ['publish', 'exec', 'get', 'client|kill'].map((name) => `cmdstat_${name}:calls=50,usec=9`),
     { snapshot: '1700000000', writeCalls: 4, wantsReplicas: false },
   ],
+  [
+    'a master whose replica is synchronizing',
+    ['connected_slaves:1'],
+    ['slave0:state=wait_bgsave'],
+    { connectedReplicas: 1, wantsReplicas: false },
+  ],
   ['a server with no known fields', ['# Replication'], ['role:master'], { wantsReplicas: false }],
 ])('INFO replication of %s', (_, some, more, expected) => {
-  expect(parseReplication([...some, ...more, ''].join('\r\n'))).toEqual(expected);
+  expect(parseReplication([...some, ...more, ''].join('\r\n'))).toEqual({
+    connectedReplicas: 0,
+    ...expected,
+  });
 });

@@ -1,6 +1,6 @@
 import type { NodeAddress } from '../../address.ts';
 import { commandInfo } from '../../commands/table.ts';
-import { parseInfo } from '../../wire/resp/fields.ts';
+import { parseInfo, toNumber } from '../../wire/resp/fields.ts';
 
 /** A replication ID and offset. */
 export interface ReplicationPosition {
@@ -25,6 +25,8 @@ export interface Replication extends WriteCounters {
   readonly before?: ReplicationPosition;
   /** Whether `min-replicas-to-write` is set. */
   readonly wantsReplicas?: boolean;
+  /** Unlike the list in `ROLE`, this includes the replicas that are still synchronizing. */
+  readonly connectedReplicas?: number;
 }
 
 /** The replication offsets that can prove a move lossless. */
@@ -69,6 +71,7 @@ export function parseReplication(info: string): Replication {
     ...(writeCalls !== undefined && { writeCalls }),
     ...(before && { before }),
     wantsReplicas: fields.has('min_slaves_good_slaves'),
+    connectedReplicas: toNumber(fields.get('connected_slaves')),
   };
 }
 

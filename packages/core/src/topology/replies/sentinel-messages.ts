@@ -66,6 +66,8 @@ export interface Report {
   readonly configEpoch: number;
   /** Whether this sentinel has marked the master as down. `undefined` if `SENTINEL MASTER` is denied. */
   readonly isMasterDown?: boolean;
+  /** The time since this sentinel switched to the master, or restarted. `undefined` if there was never a failover. */
+  readonly masterAgeMs?: number;
   /** Whether this sentinel is leading a failover. */
   readonly leading: boolean;
   /** Whether that failover is Valkey's `SENTINEL FAILOVER … COORDINATED`. */
@@ -103,9 +105,12 @@ export function parseReport(replies: readonly (Reply | undefined)[]): Report {
   const [host, port] = asArray(address).map(asString);
   const row = master === undefined ? new Map<string, string>() : asMap(master);
   const replicaRows = toRows(replicas);
+  const configEpoch = toNumber(row.get('config-epoch'));
+  const age = row.get('role-reported-time');
   return {
     master: toAddress(host, port),
-    configEpoch: toNumber(row.get('config-epoch')),
+    configEpoch,
+    ...(configEpoch > 0 && age !== undefined && { masterAgeMs: toNumber(age) }),
     ...(row.has('flags') && { isMasterDown: isDown(row) }),
     leading: flagsOf(row).has('failover_in_progress'),
     ...(flagsOf(row).has('coordinated_failover') && { isCoordinated: true }),

@@ -7,7 +7,8 @@ import {
   type SwitchmasterErrorCode,
 } from '../../errors.ts';
 import { isPending, reportedMasters } from '../master/consensus.ts';
-import { fewReplicasMs, isReplicaOverdue } from '../holds/few-replicas.ts';
+import { fewReplicasMs } from '../holds/expected-replicas.ts';
+import { isReplicaOverdue } from '../holds/few-replicas.ts';
 import type { HoldReason } from './follower.ts';
 import type { Topology } from '../topology.ts';
 
@@ -41,7 +42,7 @@ export function diagnose(name: string, topology: Topology): SwitchmasterError {
 /** Why writes fail although traffic is no longer held; `undefined` if they are not known to. */
 export function diagnoseRejectedWrites(name: string, topology: Topology): SwitchmasterError | undefined {
   if (topology.master === undefined || topology.hold || !isReplicaOverdue(topology)) return undefined;
-  const message = `Master '${name}' at ${formatAddress(topology.master)} rejects writes with NOREPLICAS: after ${fewReplicasMs / 1000} s, it still has fewer replicas than \`min-replicas-to-write\`. A replica may be down, or still in a full synchronization. Check \`INFO replication\` on the replicas, or run \`switchmaster doctor\`.`;
+  const message = `Master '${name}' at ${formatAddress(topology.master)} rejects writes with NOREPLICAS: after ${fewReplicasMs / 1000} s, it still has fewer replicas than \`min-replicas-to-write\`. A replica may be down, unable to log in, or still in a full synchronization. Check \`INFO replication\` on the replicas, or run \`switchmaster doctor\`.`;
   return new SwitchmasterError('TIMED_OUT', message);
 }
 
