@@ -1,6 +1,6 @@
 import { after, deadline } from '../clock.ts';
 import { nextDeadline } from '../topology/decisions.ts';
-import { nextHoldAt } from '../topology/holds/holding.ts';
+import { nextHoldAt } from '../topology/holds/hold-causes.ts';
 import type { Topology } from '../topology/topology.ts';
 import { scheduleHold } from '../event-loop/due-holds.ts';
 

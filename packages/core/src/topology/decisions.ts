@@ -5,9 +5,9 @@ import {
   announcementTimeoutMs,
   activeFailover,
   leaderReportsNoFailover,
+  isKnownOnlyToLeader,
   isPromoted,
   isReachable,
-  mayBeDemotedAgain,
   minoritySince,
   isReportedByMajority,
   promotionDueAt,
@@ -23,18 +23,20 @@ import { fewReplicasMs } from './holds/expected-replicas.ts';
 import { updateShortage } from './holds/few-replicas.ts';
 import type { MoveReason } from './reporting/follower.ts';
 import { recordMasterInstance } from './identity/node-identity.ts';
-import { isKnownOnlyToLeader, needsOtherSentinelUntil } from './master/leader-on-master-host.ts';
+import { earlyMoveEndsAt, mayMoveEarly } from './master/early-move.ts';
+import { awaitSentinels } from './master/master-outage.ts';
 import { hasAllWritesOfDemotedMaster, lossOf } from './loss/loss.ts';
 import { noOffsets, replicatedThrough } from './loss/offsets.ts';
 import { discountStall, nextHeartbeatAt } from './holds/hold-clock.ts';
-import { holdOrRelease, nextHoldAt } from './holds/holding.ts';
+import { nextHoldAt } from './holds/hold-causes.ts';
+import { holdOrRelease } from './holds/holding.ts';
 import { countPromotableReplicas, unusableReadNodes } from './replicas/replicas.ts';
 import type { Change, Provisional, MasterChange, Topology, Observation } from './topology.ts';
 import { pollTargets } from './polling/poll-targets.ts';
 import { phasesAtMove, promotionOf } from './loss/promotion.ts';
 import { record, resumeFailover } from './observations.ts';
 import { reportRestart, restartReportDueAt } from './loss/restart.ts';
-import { detectPromotion } from './master/unannounced-promotion.ts';
+import { detectPromotion, trackPromotion } from './master/unannounced-promotion.ts';
 
 /*
  * Sentinel's events can be late, missing or out of order, so no rule reacts to an event. After each observation, all rules
@@ -60,7 +62,14 @@ const confirmProvisional: Rule = (topology) => {
   const reset = topology.verified && ours.supporters.length >= majorityOf(voters(topology.sentinels).length);
   const configEpoch =
     reset || ours.configEpoch > topology.configEpoch ? ours.configEpoch : topology.configEpoch;
-  return { ...topology, configEpoch, provisional: agreed ? undefined : topology.provisional };
+  const { provisional } = topology;
+  if (agreed || provisional === undefined) return { ...topology, configEpoch, provisional: undefined };
+  const isAnnounced = ours.configEpoch > provisional.epochBefore && !isKnownOnlyToLeader(topology, ours);
+  return {
+    ...topology,
+    configEpoch,
+    provisional: isAnnounced ? { ...provisional, expiresAt: Infinity } : provisional,
+  };
 };
 
 /** Moves back to the majority's master if the leader aborted the failover, or disconnected before announcing it. */
@@ -76,36 +85,20 @@ const undoProvisional: Rule = (topology, now, emit) => {
   return move({ ...topology, configEpoch }, previous.address, 'undone', undefined, now, emit);
 };
 
-/**
- * Moves as soon as the candidate reports the role `master`, about a second before the announcement. If another
- * sentinel may demote the candidate again, or the leader may be stopped, the move waits for the announcement.
- */
+/** Moves as soon as the candidate reports the role `master`, about a second before the announcement. */
 const followPromotion: Rule = (topology, now, emit) => {
   const failover = activeFailover(topology);
-  if (topology.settings.switchOn === 'announcement' || !failover || failover.leaderLost) return topology;
-  if (!isPromoted(topology, failover) || !hasFreshMasterRole(topology, failover.candidate, now))
-    return topology;
-  // If the node's role cannot be queried, only the announcement counts.
-  const role = topology.roles.get(addressKey(failover.candidate));
-  if (role?.kind === 'master' && role.detail === 'nothing') return topology;
-  // With holds disabled, waiting would send writes to the old master until the announcement.
-  if (topology.settings.holdTimeoutMs !== undefined && mayBeDemotedAgain(topology, failover)) return topology;
-  if (now < needsOtherSentinelUntil(topology)) return topology;
-  return move(
-    topology,
-    failover.candidate,
-    'promotion',
-    provisionalOn(topology, failover.leader, now),
-    now,
-    emit,
-  );
+  if (!failover || !isPromoted(topology, failover) || !mayMoveEarly(topology, failover, now)) return topology;
+  if (!hasFreshMasterRole(topology, failover.candidate, now)) return topology;
+  const provisional = provisionalOn(topology, failover.leader, now, earlyMoveEndsAt(topology, failover));
+  return move(topology, failover.candidate, 'promotion', provisional, now, emit);
 };
 
 /** Moves to the master with the highest config epoch, once that node confirms its role. */
 const followAnnouncement: Rule = (topology, now, emit) => {
   const best = announced(topology, now);
   if (best === undefined || !hasFreshMasterRole(topology, best.address, now)) return topology;
-  if (isKnownOnlyToLeader(topology, best) && now < needsOtherSentinelUntil(topology)) return topology;
+  if (isKnownOnlyToLeader(topology, best) && topology.settings.holdTimeoutMs !== undefined) return topology;
   const agreed = best.supporters.length * 2 > reportingSentinels(topology.sentinels).length;
   const provisional = agreed ? undefined : provisionalOn(topology, best.supporters[0] ?? '', now);
   const reason = topology.provisional ? 'undone' : 'announcement';
@@ -217,6 +210,8 @@ const rules: readonly Rule[] = [
   expireFailover,
   expireFailoverStart,
   detectPromotion,
+  trackPromotion,
+  awaitSentinels,
   updateMinority,
   updateShortage,
   updatePromotableReplicas,
@@ -236,7 +231,7 @@ function move(
   emit: Emit,
 ): Topology {
   const promotion = promotionOf(topology, to);
-  const phases = phasesAtMove(topology, promotion, now);
+  const phases = phasesAtMove(topology, to, promotion, now);
   const hasAllWrites = hasAllWritesOfDemotedMaster(topology, to);
   const proof = {
     replicatedThrough: hasAllWrites ? Infinity : replicatedThrough(topology, to),
@@ -252,7 +247,9 @@ function move(
     ...topology,
     master: to,
     masterInstance: undefined,
-    masterSince: topology.master ? now : undefined,
+    masterSince: topology.master ? now : topology.returnedAt,
+    // The first discovery does not end an outage.
+    ...(topology.master && { returnedAt: undefined, wasReportedDown: false }),
     offsets: noOffsets,
     failoverStart: undefined,
     verified: true,
@@ -277,8 +274,15 @@ function masterChangeOf(topology: Topology, from: NodeAddress, to: NodeAddress, 
   return { from, since: now, replication, loss: undefined, hasOldMasterSurvived };
 }
 
-function provisionalOn(topology: Topology, leader: string, now: number): Provisional {
-  return { leader, leaderLost: false, aborted: false, since: now, epochBefore: topology.configEpoch };
+function provisionalOn(topology: Topology, leader: string, now: number, expiresAt = Infinity): Provisional {
+  return {
+    leader,
+    leaderLost: false,
+    aborted: false,
+    since: now,
+    expiresAt,
+    epochBefore: topology.configEpoch,
+  };
 }
 
 /** When `step()` must run next even without an observation; `Infinity` if never. */
@@ -292,6 +296,7 @@ export function nextTimeout(topology: Topology, now: number): number {
   const due = [
     topology.master ? Infinity : discoveryDueAt(topology),
     topology.hold?.until ?? Infinity,
+    topology.hold?.reportAt ?? Infinity,
     topology.provisional
       ? provisionalSince(topology, topology.provisional) + announcementTimeoutMs
       : Infinity,
@@ -300,7 +305,6 @@ export function nextTimeout(topology: Topology, now: number): number {
     topology.failover ? candidatePollDueAt(topology, topology.failover) : Infinity,
     topology.failoverStart ? topology.failoverStart.at + selectionTimeoutMs : Infinity,
     earliestMoveAt(topology),
-    needsOtherSentinelUntil(topology),
     nextHoldAt(topology),
     topology.shortage ? topology.shortage.since + fewReplicasMs : Infinity,
     restartReportDueAt(topology),

@@ -7,7 +7,7 @@ import { hasAcknowledgedSync } from './polling/candidate-connections.ts';
 import { masterSinceAfter } from './holds/expected-replicas.ts';
 import { recordRefusal } from './holds/few-replicas.ts';
 import { trackLastWrite } from './loss/last-write.ts';
-import { beginOutage, endOutage } from './master/master-outage.ts';
+import { beginOutage, endOutage, recordReturn } from './master/master-outage.ts';
 import { recordMasterInstance } from './identity/node-identity.ts';
 import { recordOffset } from './loss/offsets.ts';
 import { fitnessOf } from './replicas/replica-fitness.ts';
@@ -121,6 +121,8 @@ function recordReport(topology: Topology, key: string, report: TimedReport, now:
     ...topology,
     sentinels,
     firstReportAt,
+    // A resolver that starts during an outage has missed `+sdown`.
+    wasReportedDown: topology.wasReportedDown || (!topology.master && report.isMasterDown === true),
     provisional: provisionalAfterReport(topology, key, report),
   };
   // A connection that was opened during a failover has missed the leader's events.
@@ -144,7 +146,11 @@ function recordReportedFailover(topology: Topology, key: string, report: TimedRe
 export function resumeFailover(topology: Topology, now: number): Topology {
   const { failover, configEpoch } = topology;
   const leaderEpoch = failover && topology.sentinels.get(failover.leader)?.report?.configEpoch;
-  const isCurrent = failover && failover.stage !== 'promoted' && (leaderEpoch ?? Infinity) >= configEpoch;
+  // A lost leader has no report from which its promotion could be recorded again.
+  const isCurrent =
+    failover &&
+    (failover.stage !== 'promoted' || failover.leaderLost) &&
+    (leaderEpoch ?? Infinity) >= configEpoch;
   if (isCurrent && !isMaster(topology, failover.candidate)) return topology;
   return reportingSentinels(topology.sentinels)
     .filter(([, report]) => report.configEpoch >= configEpoch)
@@ -240,6 +246,7 @@ function recordFailover(
       (stage === 'selected' ? now - lateMs - oneWayLatencyMs(topology, leader) : undefined),
     promotingSince: (same ? known.promotingSince : undefined) ?? (stage === 'selected' ? undefined : now),
     confirmedAt: (same ? known.confirmedAt : undefined) ?? (stage === 'promoted' ? now : undefined),
+    promotedAt: same ? known.promotedAt : undefined,
     inSyncAt: same ? known.inSyncAt : undefined,
   };
   const phases = same ? topology.phases : { ...currentPhases(topology), selectedAt: now };
@@ -272,8 +279,13 @@ function recordRole(
     since,
     lastWrite: role.kind === 'unreachable' ? last?.lastWrite : trackLastWrite(last?.lastWrite, role),
   });
+  const hasReturned = last?.kind === 'unreachable' && role.kind === 'master';
   const topology = learnAlias(
-    { ...before, roles, offsets: recordOffset(before, address, role, askedAt) },
+    {
+      ...(hasReturned ? recordReturn(before, address, now) : before),
+      roles,
+      offsets: recordOffset(before, address, role, askedAt),
+    },
     address,
   );
   if (!isMaster(topology, address)) {

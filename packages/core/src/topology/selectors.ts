@@ -36,9 +36,8 @@ export function isPromotionSent({ stage }: Failover): boolean {
 }
 
 /**
- * How long to wait for the announcement of a promotion whose leader is unreachable. A leader polls the promoted
- * replica with `INFO` every second and announces the new role immediately, so the announcement comes within 1.1 s or
- * never.
+ * When the announcement of a promotion is overdue. A healthy leader polls the promoted replica with `INFO` every
+ * second, and announces the new role immediately.
  */
 export const announcementTimeoutMs = 1500;
 
@@ -68,19 +67,9 @@ export function isPromoted(topology: Topology, { candidate, promotingSince = Inf
 export function needsFastPolling(topology: Topology, failover: Failover, now: number): boolean {
   if (isPromoted(topology, failover)) return false;
   // Without `INFO`, only the candidate's last offset before the promotion shows what it has.
-  if (topology.verified && topology.hold?.reason === 'failover' && topology.offsets.id === undefined)
+  if (topology.verified && topology.hold?.kind === 'failover' && topology.offsets.id === undefined)
     return true;
   return now >= promotionDueAt(topology, failover) || (topology.verified && failover.inSyncAt === undefined);
-}
-
-/**
- * Whether another sentinel may demote the candidate right after its promotion. That happens if the sentinel considers
- * it a former master, and polls its role before learning of the promotion.
- */
-export function mayBeDemotedAgain(topology: Topology, { leader, candidate }: Failover): boolean {
-  return reportingSentinels(topology.sentinels).some(
-    ([key, report]) => key !== leader && report.undemoted.some((one) => sameAddress(one, candidate)),
-  );
 }
 
 /**
@@ -128,6 +117,12 @@ export function announced(topology: Topology, now: number): ReportedMaster | und
   // A lower epoch is normally outdated. It counts if the sentinels were reset or set up again.
   const isMajority = best.supporters.length >= majorityOf(voters(topology.sentinels).length);
   return isMajority || wasRecreated(topology, best, now) ? best : undefined;
+}
+
+/** Whether only a sentinel that is still leading the failover reports this master, so that the others may undo it. */
+export function isKnownOnlyToLeader(topology: Topology, { address, supporters }: ReportedMaster): boolean {
+  const areLeading = supporters.every((key) => topology.sentinels.get(key)?.report?.leading);
+  return areLeading && !isReportedByMajority(topology, address);
 }
 
 /** Whether at least as many sentinels report the current master, with the same config epoch. */
@@ -191,7 +186,7 @@ export function unconfirmedReportedMaster(topology: Topology): NodeAddress | und
 }
 
 /** With `switchOn: 'announcement'`, a leader's report counts only after its failover has ended. */
-export function settledViews(topology: Topology): Topology['sentinels'] {
+function settledViews(topology: Topology): Topology['sentinels'] {
   if (topology.settings.switchOn === 'promotion') return topology.sentinels;
   const done = [...topology.sentinels].filter(([, view]) => !view.report?.leading);
   return done.length === topology.sentinels.size ? topology.sentinels : new Map(done);

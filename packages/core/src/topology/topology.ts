@@ -157,6 +157,8 @@ export interface Failover {
   readonly inSyncAt: number | undefined;
   /** From this time on, the role `master` on the candidate means that it was promoted. */
   readonly promotingSince: number | undefined;
+  /** Since when the candidate has reported the role `master`. Kept while it is unreachable. */
+  readonly promotedAt?: number | undefined;
   /** When the leader reported the stage `promoted`. */
   readonly confirmedAt?: number | undefined;
 }
@@ -168,13 +170,26 @@ export interface Provisional {
   readonly leaderLost: boolean;
   readonly aborted: boolean;
   readonly since: number;
+  /** When traffic is held again for lack of an announcement. `Infinity` once there is one. */
+  readonly expiresAt: number;
   /** Reports with this config epoch or a lower one predate the move. */
   readonly epochBefore: number;
 }
 
+/**
+ * What a hold waits for. Applications can depend on the exact members of {@link HoldReason}, so each of these further
+ * kinds is reported as one of them.
+ *
+ * - `promoted`: the candidate has been promoted, but not announced.
+ * - `overdue`: the same, after traffic has moved to it.
+ * - `returned`: the master is back from an outage, and the sentinels may still replace it.
+ * - `replaced`: a majority reports another master, which has not confirmed its role.
+ */
+export type HoldKind = HoldReason | 'promoted' | 'overdue' | 'returned' | 'replaced';
+
 /** The cause of a hold. Each `id` has its own timeout, which runs only once. */
 export interface HoldCause {
-  readonly reason: HoldReason;
+  readonly kind: HoldKind;
   readonly id: string;
   readonly since: number;
   /** `Infinity` if resuming would lose writes. The hold then lasts as long as its cause. */
@@ -184,6 +199,8 @@ export interface HoldCause {
 /** The current hold, with the cause that has precedence. */
 export interface Hold extends HoldCause {
   readonly heldSince: number;
+  /** When the hold is reported as an error. `Infinity` once it has been. */
+  readonly reportAt: number;
   /** Whether any of the causes is a promotion that is pending, or may have happened. */
   readonly awaitsPromotion?: boolean;
 }
@@ -273,6 +290,10 @@ export interface Topology {
    * `-Infinity` once the master has lost a replica, which shows that its start is not the cause of a shortage.
    */
   readonly masterSince: number | undefined;
+  /** Whether a sentinel has marked the master as down in the current outage, even if it no longer does. */
+  readonly wasReportedDown: boolean;
+  /** When the master returned from an outage, until the sentinels have reconnected to it. */
+  readonly returnedAt: number | undefined;
   readonly offsets: Offsets;
   /** A failover whose leader has not selected a candidate yet. `at` is when the leader published `+try-failover`. */
   readonly failoverStart: { readonly leader: string; readonly at: number } | undefined;
@@ -318,6 +339,8 @@ export function emptyTopology(settings: Settings, now: number): Topology {
     aliases: new Map(),
     masterInstance: undefined,
     masterSince: undefined,
+    wasReportedDown: false,
+    returnedAt: undefined,
     offsets: { samples: [] },
     failoverStart: undefined,
     failover: undefined,

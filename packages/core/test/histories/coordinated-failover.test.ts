@@ -48,7 +48,7 @@ cases("Valkey's coordinated failover", [
     title: 'delays a resolver that starts during it in the same way',
     history: [
       ...started,
-      [700, stage('s1', 'promoted', B), reports('s1', B, 2, coordinated)],
+      [700, stage('s1', 'promoted', B), reports('s1', B, 2, coordinated), reports('s2', B, 2)],
       [750, isMaster(B)],
       [900, tick],
     ],
@@ -56,7 +56,7 @@ cases("Valkey's coordinated failover", [
   },
   {
     title: 'delays a start no longer than hold.timeoutMs',
-    history: [...started, [1950, isMaster(B)], [3000, tick]],
+    history: [...started, [1950, reports('s2', B, 2), isMaster(B)], [3000, tick]],
     actions: ['2001 start B'],
   },
   {
@@ -67,7 +67,7 @@ cases("Valkey's coordinated failover", [
   {
     title: 'waits no longer than hold.timeoutMs',
     history: [...swapped, [2050, isMaster(B)], [3000, tick]],
-    actions: [start, '100 hold failover', '2100 move A→B promotion'],
+    actions: [start, '100 hold failover', '2100 move A→B demotion'],
   },
   {
     title: 'moves at the promotion if holds are disabled',

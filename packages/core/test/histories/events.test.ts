@@ -5,6 +5,7 @@ import type { Change } from '../../src/topology/topology.ts';
 import {
   A,
   B,
+  announcement,
   C,
   letter,
   keyOf,
@@ -126,7 +127,7 @@ describe('the phases of a failover', () => {
       'the master replies again',
       [
         [50, isDown(A)],
-        [900, isMaster(A)],
+        [900, isMaster(A), ...['s1', 's2', 's3'].map((one) => reports(one, A))],
       ],
       undefined,
     ],
@@ -180,10 +181,10 @@ describe('the phases of a failover', () => {
         [160, stage('s1', 'waiting', B)],
         [170, isMaster(B)],
         [900, switched],
-        [950, switched],
+        [950, switched, reports('s2', B, 2), isMaster(B)],
       ]),
     ).toEqual({
-      ...{ downAt: 50, selectedAt: 100, heldAt: 100, promotedAt: 170, movedAt: 170, announcedAt: 900 },
+      ...{ downAt: 50, selectedAt: 100, heldAt: 100, promotedAt: 170, movedAt: 950, announcedAt: 900 },
     });
   });
 
@@ -193,7 +194,7 @@ describe('the phases of a failover', () => {
   });
 
   test('do not include those of an earlier failover', () => {
-    expect(phases([...promoted, [5000, stage('s2', 'selected', C)]])).toEqual({
+    expect(phases([...promoted, announcement, [5000, stage('s2', 'selected', C)]])).toEqual({
       selectedAt: 5000,
       heldAt: 5000,
     });

@@ -16,6 +16,7 @@ import {
   threeSentinels,
   A,
   B,
+  announcement,
   C,
   listed,
   runHistory,
@@ -24,7 +25,7 @@ import {
 } from './history.ts';
 
 /** B has replaced A, and requires a replica that has not connected yet. */
-const alone: History = [...promoted.slice(0, -1), [170, hasReplicas(B, 0, true)]];
+const alone: History = [...promoted.slice(0, -1), [170, hasReplicas(B, 0, true)], announcement];
 const actions = ['0 start A', '100 hold failover', '170 move A→B promotion'];
 
 cases('a new master with min-replicas-to-write', [
@@ -258,7 +259,7 @@ test('a master that lacks replicas serves reads, unless a majority has replaced 
   expect(readOnlyMaster(runHistory(waiting).end)).toEqual(A);
   const replaced = threeSentinels.map((one) => reports(one, B, 2));
   const { end } = runHistory([...waiting, [20, ...replaced], [3000, tick]]);
-  expect(end.hold?.reason).toBe('few-replicas');
+  expect(end.hold?.kind).toBe('few-replicas');
   expect(readOnlyMaster(end)).toBeUndefined();
 });
 

@@ -68,6 +68,7 @@ export const lost = (sentinel: string, lastSeenAt?: number): ObservationAt =>
 interface ReportFields {
   readonly leading?: boolean;
   readonly isMasterDown?: boolean;
+  readonly isMasterUnresponsive?: true;
   readonly masterAgeMs?: number;
   readonly failover?: { readonly stage: FailoverStage; readonly candidate: NodeAddress };
   readonly of?: readonly string[];
@@ -100,6 +101,7 @@ export const reports =
       configEpoch,
       isMasterDown: fields.isMasterDown ?? false,
       ...(fields.masterAgeMs !== undefined && { masterAgeMs: fields.masterAgeMs }),
+      ...(fields.isMasterUnresponsive && { isMasterUnresponsive: true }),
       leading: fields.leading ?? fields.failover !== undefined,
       failover: fields.failover,
       replicas: fields.replicas ?? [],
@@ -244,13 +246,15 @@ const internalChanges: ReadonlySet<Change['type']> = new Set(['ask', 'fault']);
 export function runHistory(
   history: History,
   settings: Partial<Settings> = {},
-): { actions: string[]; end: Topology; lastMove: Move | undefined } {
+): { actions: string[]; faults: number[]; end: Topology; lastMove: Move | undefined } {
   let topology = emptyTopology({ ...defaults, ...settings }, 0);
   let lastMove: Move | undefined;
   const actions: string[] = [];
+  const faults: number[] = [];
   const observe = (at: number, what: ObservationAt): void => {
     const [next, changes] = step(topology, what(at), at);
     topology = next;
+    if (changes.some(({ type }) => type === 'fault')) faults.push(at);
     lastMove = changes.find((change) => change.type === 'move') ?? lastMove;
     for (const change of changes)
       if (!internalChanges.has(change.type)) actions.push(`${at} ${formatChange(change)}`);
@@ -264,7 +268,7 @@ export function runHistory(
     now = at;
     for (const what of seen) observe(at, what);
   }
-  return { actions, end: topology, lastMove };
+  return { actions, faults, end: topology, lastMove };
 }
 
 function formatChange(change: Change): string {
@@ -322,3 +326,6 @@ export const promoted: History = [
   [170, isMaster(B)],
 ];
 export const promotedChanges: readonly string[] = [start, '100 hold failover', '170 move A→B promotion'];
+
+/** All sentinels report B, so that the move to it does not expire. */
+export const announcement: History[number] = [171, ...threeSentinels.map((one) => reports(one, B, 2))];

@@ -91,12 +91,12 @@ cases('the master returns under its name', [
   {
     title: 'clients reconnect if it has a new IP address',
     history: [...connectedTo('first'), [100, isDown(A)], [8000, replies(master('second', 'ip2'))]],
-    actions: [start, '8000 reconnect, moved'],
+    actions: [start, '8000 reconnect, moved', '8000 hold failover'],
   },
   {
     title: 'old sockets are closed if it has the same IP address',
     history: [...connectedTo('first'), [100, isDown(A)], [8000, replies(master('second'))]],
-    actions: [start, '8000 reconnect'],
+    actions: [start, '8000 reconnect', '8000 hold failover'],
   },
   {
     title: 'the IP address decides if INFO is denied',

@@ -72,12 +72,12 @@ cases("a leader on the master's host", [
   {
     title: 'is followed once it has ended the failover',
     history: [...seenByLeader, [1300, reports('s1', B, 2)]],
-    actions: [...held, '1300 move A→B promotion'],
+    actions: [...held, '1300 move A→B announcement'],
   },
   {
-    title: 'is followed before the hold expires',
+    title: 'is not followed after hold.timeoutMs',
     history: [...promoted, [2050, isMaster(B)], [3000, tick]],
-    actions: [...held, '2100 move A→B promotion'],
+    actions: held,
   },
   {
     title: 'is followed at the promotion if holds are disabled',

@@ -1,6 +1,7 @@
 import {
   A,
   B,
+  announcement,
   cases,
   isDown,
   isMaster,
@@ -13,9 +14,13 @@ import {
 } from './history.ts';
 
 /** B is promoted with 500 bytes of A's writes. */
-const taken: History = [...promoted.slice(0, -1), [170, reportsHistory(B, 'b', 500, { before: ['a', 500] })]];
+const taken: History = [
+  ...promoted.slice(0, -1),
+  [170, reportsHistory(B, 'b', 500, { before: ['a', 500] })],
+  announcement,
+];
 /** The same, and A was polled before the promotion. */
-const watched: History = [...taken.slice(0, -1), [165, reportsHistory(A, 'a', 500)], ...taken.slice(-1)];
+const watched: History = [...taken.slice(0, -2), [165, reportsHistory(A, 'a', 500)], ...taken.slice(-2)];
 const actions = ['0 start A', '100 hold failover', '170 move A→B promotion'];
 
 const running = { runId: 'first' };
@@ -54,6 +59,7 @@ cases('the loss of a failover', [
     history: [
       ...[...promoted.slice(0, -1), [165, reportsHistory(A, 'a', 490, { changes: 7 })] as const],
       [170, reportsHistory(B, 'b', 500, { before: ['a', 500] })],
+      announcement,
       [200, reportsHistory(A, 'a', 514, { changes: 7 })],
       [1200, reportsHistory(A, 'a', 900, { changes: 7 })],
       [10_000, isReplicaOf(A, B)],
@@ -118,7 +124,7 @@ cases('the loss of a failover', [
     title: 'is measured at the last poll of a master that is stopped after the promotion',
     settings: { switchOn: 'announcement' },
     history: [
-      ...watched,
+      ...watched.slice(0, -1),
       [200, reportsHistory(A, 'a', 640, { changes: 500 })],
       [300, isDown(A)],
       [400, reports('s1', B, 2)],
@@ -152,15 +158,19 @@ cases('the loss of a failover', [
   },
   {
     title: 'is unknown if INFO is denied',
-    history: [...promoted, [200, isMaster(A)], [10_000, isReplicaOf(A, B)]],
+    history: [...promoted, announcement, [200, isMaster(A)], [10_000, isReplicaOf(A, B)]],
     actions: [...actions, '200 loss A unknown', '10000 loss A unknown, final'],
   },
   {
     title: 'of an undone promotion is measured on the promoted node',
     history: [
-      ...[...taken, [6000, isReplicaOf(B, A)] as const, [6001, reportsHistory(A, 'a', 900)] as const],
+      ...[
+        ...taken.slice(0, -1),
+        [6000, isReplicaOf(B, A)] as const,
+        [6001, reportsHistory(A, 'a', 900)] as const,
+      ],
       [6100, reportsHistory(B, 'b', 530, { before: ['a', 500] })],
     ],
-    actions: [...actions, '6000 hold demoted', '6001 move B→A demotion', '6100 loss B 30'],
+    actions: [...actions, '1600 hold leader-lost', '6001 move B→A demotion', '6100 loss B 30'],
   },
 ]);

@@ -185,7 +185,7 @@ cases('hold, move and release', [
     title: 'an outdated role of an unreachable candidate causes no move',
     history: [
       ...settled,
-      [100, stage('s1', 'waiting', B)],
+      [100, stage('s1', 'selected', B), stage('s1', 'waiting', B)],
       [110, lost('s1'), isMaster(B)],
       [600, connected('s1'), stage('s1', 'waiting', B)],
       [610, isMaster(B)],
@@ -232,9 +232,9 @@ cases('hold, move and release', [
     actions: [start, '100 hold failover', '2100 release deadline'],
   },
   {
-    title: 'a promotion after the timeout still causes a move',
+    title: 'a promotion after the timeout holds traffic again',
     history: [...settled, [100, stage('s1', 'selected', B)], [3000, stage('s1', 'waiting', B), isMaster(B)]],
-    actions: [start, '100 hold failover', '2100 release deadline', '3000 move A→B promotion'],
+    actions: [start, '100 hold failover', '2100 release deadline', '3000 hold failover'],
   },
   {
     title: "a missed abort is detected from the leader's report",
@@ -247,8 +247,9 @@ cases('hold, move and release', [
       ...settled,
       [160, reports('s2', A, 1, { failover: { stage: 'waiting', candidate: B } })],
       [170, isMaster(B)],
+      [200, reports('s3', B, 2)],
     ],
-    actions: [start, '160 hold failover', '170 move A→B promotion'],
+    actions: [start, '160 hold failover', '200 move A→B announcement'],
   },
   {
     title: "switchOn 'announcement' holds until a sentinel other than the leader announces the master",
@@ -276,8 +277,9 @@ cases('a candidate that another sentinel may demote again', [
     history: [
       ...withFormerMasterB,
       [1000, stage('s1', 'promoted', B), reports('s1', B, 2, { leading: true }), isMaster(B)],
+      [1050, reports('s3', B, 2)],
     ],
-    actions: [start, '100 hold failover', '1000 move A→B announcement'],
+    actions: [start, '100 hold failover', '1050 move A→B announcement'],
   },
   {
     title: 'is used immediately if that sentinel has since seen it as a replica',

@@ -153,7 +153,7 @@ describe('the next deadline', () => {
     ],
     ['is the end of a hold', [...settled, [100, reports('s1', B, 2)]], 2100],
     ['is when a hold is due', [...ticking, [100, stage('s1', 'selected', B)]], 121],
-    ['is the announcement timeout after a promotion', promoted, 1670],
+    ['is the announcement timeout after a promotion', promoted, 1600],
     ['is when a majority becomes unreachable', [...settled, [100, lost('s1'), lost('s2')]], 1100],
     [
       'does not depend on the order in which sentinels disconnected',

@@ -21,7 +21,11 @@ import {
   type History,
 } from './history.ts';
 
-const allDown: History = [...promoted, [180, ...threeSentinels.map((s) => lost(s)), isDown(B)], [2180, tick]];
+const allDown: History = [
+  ...promoted,
+  [180, ...threeSentinels.map((s) => lost(s)), isDown(A), isDown(B)],
+  [2180, tick],
+];
 const allDownChanges = [...promotedChanges, '180 hold leader-lost', '1180 minority', '2180 release deadline'];
 
 cases('a provisional move', [
@@ -37,7 +41,7 @@ cases('a provisional move', [
       [300, ...threeSentinels.map((s) => reports(s, A, 1, { leading: s === 's1' })), isMaster(A)],
       [2000, isMaster(A)],
     ],
-    actions: promotedChanges,
+    actions: [...promotedChanges, '1600 hold leader-lost'],
   },
   {
     title: 'is held if the leader disconnects, until the other sentinels agree',
@@ -67,8 +71,9 @@ cases('a provisional move', [
       [9000, isDown(A)],
       [20_000, stage('s2', 'selected', C)],
       [20_100, stage('s2', 'waiting', C), isMaster(C)],
+      [20_200, reports('s3', C, 3)],
     ],
-    actions: [...promotedChanges, '180 hold leader-lost', '20100 move B→C promotion'],
+    actions: [...promotedChanges, '180 hold leader-lost', '20200 move B→C undone'],
   },
   {
     title: 'is not undone if the leader has finished before the others learn of it',
@@ -77,13 +82,13 @@ cases('a provisional move', [
       [1000, reports('s1', B, 2, { leading: true })],
       [1900, reports('s1', B, 2), isMaster(A), isMaster(B)],
     ],
-    actions: promotedChanges,
+    actions: [...promotedChanges, '1600 hold leader-lost', '1900 release confirmed'],
   },
   {
-    title: 'is held only until the timeout if no sentinel is reachable',
+    title: 'is held only until the timeout if neither a sentinel nor the old master is reachable',
     history: [
       ...promoted,
-      [180, lost('s1'), lost('s2'), lost('s3')],
+      [180, lost('s1'), lost('s2'), lost('s3'), isDown(A)],
       [2179, tick],
       [2181, tick],
       [9000, tick],
@@ -120,7 +125,7 @@ cases('a provisional move', [
       [900, connected('s1'), reports('s1', B, 2, { leading: true })],
       [2000, isMaster(A), isMaster(B)],
     ],
-    actions: [...promotedChanges, '180 hold leader-lost', '900 release confirmed'],
+    actions: [...promotedChanges, '180 hold leader-lost', '900 release confirmed', '1600 hold leader-lost'],
   },
   {
     title: 'supersedes a failover whose leader has not learned of the promotion',
@@ -139,7 +144,11 @@ cases('a provisional move', [
       ...promoted,
       [200, ...['s4', 's5'].flatMap((s) => [connected(s), reports(s, A)])],
       [1000, reports('s1', B, 2, { failover: { stage: 'promoted', candidate: B } })],
-      [1100, reports('s2', B, 2, { failover: { stage: 'promoting', candidate: C } })],
+      [
+        1100,
+        stage('s2', 'selected', C),
+        reports('s2', B, 2, { failover: { stage: 'promoting', candidate: C } }),
+      ],
       [1150, isMaster(C), reports('s1', B, 2), isMaster(B)],
     ],
     actions: [...promotedChanges, '1100 hold failover', '1150 move B→C promotion'],
@@ -178,7 +187,7 @@ cases('a provisional move', [
       [300, reports('s2', A), reports('s3', A), isMaster(A)],
       [2000, isMaster(A)],
     ],
-    actions: promotedChanges,
+    actions: [...promotedChanges, '1600 hold leader-lost'],
   },
   {
     title: 'is not undone if the two remaining sentinels disagree',
@@ -202,7 +211,7 @@ cases('a provisional move', [
       [10_000, aborted('s1'), isMaster(A)],
       [10_100, reports('s1', A, 1, { failover: { stage: 'waiting', candidate: B } })],
     ],
-    actions: [...promotedChanges, '10000 move B→A undone'],
+    actions: [...promotedChanges, '1600 hold leader-lost', '10000 move B→A undone'],
   },
   {
     title: 'can return to the previous master, even if only a report shows the failover',
@@ -230,7 +239,7 @@ cases('a provisional move', [
   {
     title: 'is undone immediately if the leader aborts',
     history: [...promoted, [10_000, aborted('s1'), isMaster(A)]],
-    actions: [...promotedChanges, '10000 move B→A undone'],
+    actions: [...promotedChanges, '1600 hold leader-lost', '10000 move B→A undone'],
   },
   {
     title: 'yields to a failover with a higher config epoch',

@@ -78,6 +78,6 @@ test('the diagnosis is the error of the new master', () => {
     ...replaced,
     [9000, () => ({ type: 'role', address: B, role: { kind: 'unreachable', error } })],
   ]);
-  expect(end.hold?.reason).toBe('announced');
+  expect(end.hold?.kind).toBe('replaced');
   expect(diagnose('mymaster', end)).toBe(error);
 });

@@ -21,12 +21,11 @@ import {
   type ObservationAt,
 } from './history.ts';
 
-/** A was last seen at offset 500. */
+/** A was last seen at offset 500. `returned-master.test.ts` has the hold that follows an observed outage. */
 const stopped: History = [
   ...settled,
   [10, ...threeSentinels.map((one) => reports(one, A, 1, { replicas: [listed(B), listed(C)] }))],
   [20, reportsHistory(A, 'a', 500, { runId: 'first' })],
-  [100, isDown(A)],
 ];
 const loads = (offset: number, runId = 'second'): ObservationAt =>
   reportsHistory(A, runId, offset, { runId, before: ['a', offset] });
@@ -73,7 +72,7 @@ cases('the loss of a restart', [
   {
     title: 'is not ruled out by positions that the replicas had before the restart',
     history: [
-      ...stopped.slice(0, -1),
+      ...stopped,
       [50, readFrom(B, C), ...[B, C].map((one) => reportsHistory(one, 'a', 600, replica))],
       [200, loads(600)],
       [210, ...[B, C].map((one) => reportsHistory(one, 'a', 700, replica))],
@@ -100,7 +99,12 @@ cases('the loss of a restart', [
   },
   {
     title: 'is not reported if the same process returns',
-    history: [...stopped, [200, reportsHistory(A, 'a', 600, { runId: 'first' })], [5000, tick]],
+    history: [
+      ...stopped,
+      [100, isDown(A)],
+      [200, reportsHistory(A, 'a', 600, { runId: 'first' })],
+      [5000, tick],
+    ],
     actions: [start],
   },
 ]);

@@ -126,8 +126,9 @@ cases('with sentinels that send no events', [
       [200, isMaster(B)],
       [202, reports('s1', A, 1, { failover: { stage: 'waiting', candidate: B } })],
       [205, isMaster(B)],
+      [300, reports('s2', B, 2)],
     ],
-    actions: [start, '50 restricted SUBSCRIBE', '202 hold failover', '205 move A→B promotion'],
+    actions: [start, '50 restricted SUBSCRIBE', '202 hold failover', '300 move A→B announcement'],
   },
 ]);
 

@@ -32,16 +32,17 @@ cases('a resolver that starts during a failover', [
     history: [
       [0, ...allConnected, ...others, promoting, isMaster(A)],
       [20, isMaster(B)],
+      [90, reports('s2', B, 2)],
     ],
-    actions: [start, '0 hold failover', '20 move A→B promotion'],
+    actions: [start, '0 hold failover', '90 move A→B announcement'],
   },
   {
-    title: 'stays on the candidate if that confirms its role first',
+    title: 'holds if the candidate confirms its role first',
     history: [
       [0, ...allConnected, ...others, promoting, isMaster(B)],
       [20, isMaster(A), ...others, promoting],
     ],
-    actions: ['0 start B'],
+    actions: ['20 start A', '20 hold failover'],
   },
   {
     title: 'waits for the leader, although two sentinels agree',
@@ -50,16 +51,16 @@ cases('a resolver that starts during a failover', [
       [30, promoting],
       [32, isMaster(B)],
     ],
-    actions: ['30 start A', '30 hold failover', '32 move A→B promotion'],
+    actions: ['30 start A', '30 hold failover'],
   },
   {
-    title: 'does not return to the old master at once if the leader is lost after its announcement',
+    title: 'does not use the old master at once if the leader is lost after its announcement',
     history: [
       [0, ...allConnected, ...others, announcing, isMaster(B)],
       [10, lost('s1')],
       [20, isMaster(A)],
     ],
-    actions: ['0 start B', '10 hold leader-lost'],
+    actions: ['20 start A', '20 hold failover'],
   },
   {
     title: "waits for the announcement with switchOn 'announcement'",
@@ -111,9 +112,9 @@ cases('while a sentinel is unreachable', [
     actions: ['5 start A', '5 hold failover', '900 move A→B announcement'],
   },
   {
-    title: 'a running resolver holds at the promotion, and moves when the leader reconnects',
+    title: 'a running resolver holds at the promotion, also after the leader reconnects',
     history: [...watching, [100, isMaster(B)], [150, connected('s1'), promoting, isMaster(B)]],
-    actions: [start, '100 hold failover', '150 move A→B promotion'],
+    actions: [start, '100 hold failover'],
   },
   {
     title: 'a promotion that is never announced holds once',

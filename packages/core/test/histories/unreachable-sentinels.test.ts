@@ -3,6 +3,7 @@ import { safeUntil } from '../../src/topology/holds/safe-until.ts';
 import {
   A,
   B,
+  announcement,
   C,
   connected,
   lost,
@@ -28,6 +29,7 @@ cases('stale masters', [
     title: 'the old master is reported for as long as it has the role master',
     history: [
       ...promoted,
+      announcement,
       [1200, isMaster(A)],
       [2200, isMaster(A)],
       [3200, isReplicaOf(A, B)],
@@ -39,6 +41,7 @@ cases('stale masters', [
     title: 'an unreachable old master is polled for a minute',
     history: [
       ...promoted,
+      announcement,
       [1200, isDown(A)],
       [60_170, isDown(A)],
       [60_171, isMaster(A)],

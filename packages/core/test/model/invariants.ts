@@ -1,13 +1,19 @@
 import { addressKey, formatAddress, type NodeAddress } from '../../src/address.ts';
 import { majorityOf, voters, reportingSentinels } from '../../src/topology/master/consensus.ts';
 import type { PollTarget } from '../../src/topology/polling/poll-targets.ts';
-import { replacedId } from '../../src/topology/holds/holding.ts';
 import { fewReplicasMs } from '../../src/topology/holds/expected-replicas.ts';
 import { recreatedAfterMs } from '../../src/topology/selectors.ts';
-import type { Follower, HoldReason } from '../../src/topology/reporting/follower.ts';
+import type { Follower } from '../../src/topology/reporting/follower.ts';
 import type { Report } from '../../src/topology/replies/sentinel-messages.ts';
 import type { NodeRole } from '../../src/topology/replies/node-role.ts';
-import type { Change, Observation, Settings, Topology, Unreachable } from '../../src/topology/topology.ts';
+import type {
+  Change,
+  HoldKind,
+  Observation,
+  Settings,
+  Topology,
+  Unreachable,
+} from '../../src/topology/topology.ts';
 import { foreignId, foreignMaster } from './foreign-deployment.ts';
 import type { ClientProcess } from './client-process.ts';
 import type { Trace } from './trace.ts';
@@ -26,6 +32,7 @@ export const invariants = [
   'writes reach our master',
   'no write after the promotion',
   'no move is undone',
+  'traffic survives',
 ] as const;
 export type Invariant = (typeof invariants)[number];
 
@@ -52,11 +59,18 @@ const freshMs = 250;
 /** How often the resolver checks a hold. */
 const heartbeatMs = 100;
 
-/** Hold reasons that have no timeout. */
-const unlimited: ReadonlySet<HoldReason> = new Set(['minority', 'leader-lost']);
+/** The holds without a timeout, and what must be true while each lasts. */
+const unlimited: Readonly<Partial<Record<HoldKind, (topology: Topology) => boolean>>> = {
+  minority: ({ minority }) => minority,
+  'leader-lost': ({ provisional }) => provisional?.leaderLost === true,
+  overdue: ({ provisional }) => provisional !== undefined,
+  promoted: (topology) =>
+    topology.failover?.promotedAt !== undefined || otherReports(topology).some(({ leading }) => leading),
+  replaced: (topology) => otherReports(topology).length > 0,
+};
 
-function limitOf(reason: HoldReason, { holdTimeoutMs }: Settings): number | undefined {
-  return reason === 'few-replicas' && holdTimeoutMs !== undefined ? fewReplicasMs : holdTimeoutMs;
+function limitOf(kind: HoldKind, { holdTimeoutMs }: Settings): number | undefined {
+  return kind === 'few-replicas' && holdTimeoutMs !== undefined ? fewReplicasMs : holdTimeoutMs;
 }
 
 /** The error that followers throw on purpose. Any other error is a violation. */
@@ -245,16 +259,10 @@ export class InvariantChecker {
     // A second demotion of a master that had recovered is a new cause.
     if (after.verified) this.#heldSince.delete(`demoted ${after.master ? addressKey(after.master) : ''}`);
     if (hold === undefined) return;
-    if (hold.id === replacedId) {
-      if (otherReports(after).length === 0) this.fail('holds end', `'${hold.id}' without its cause`);
-      return;
-    }
-    if (unlimited.has(hold.reason)) {
-      const hasCause = hold.reason === 'minority' ? after.minority : after.provisional?.leaderLost === true;
-      if (!hasCause) this.fail('holds end', `'${hold.reason}' without its cause`);
-      return;
-    }
-    const limitMs = limitOf(hold.reason, settings);
+    const hasCause = unlimited[hold.kind];
+    if (hasCause)
+      return hasCause(after) ? undefined : this.fail('holds end', `'${hold.kind}' without its cause`);
+    const limitMs = limitOf(hold.kind, settings);
     if (limitMs === undefined) return this.fail('holds end', 'holds are disabled');
     const since = this.#heldSince.get(hold.id) ?? now;
     this.#heldSince.set(hold.id, since);
@@ -307,8 +315,8 @@ export class InvariantChecker {
   /** The deadline of the current hold. */
   #dueAt({ hold, settings }: Topology): number {
     const since = hold && this.#heldSince.get(hold.id);
-    if (hold === undefined || since === undefined || unlimited.has(hold.reason)) return Infinity;
-    return since + this.#stoppedMs(since) + (limitOf(hold.reason, settings) ?? 0);
+    if (hold === undefined || since === undefined || hold.kind in unlimited) return Infinity;
+    return since + this.#stoppedMs(since) + (limitOf(hold.kind, settings) ?? 0);
   }
 
   /**

@@ -3,6 +3,7 @@ import { evictionHistories, runEvictionHistory } from './eviction-history.ts';
 import { fuzzHistories, runFuzzHistory } from './fuzz-history.ts';
 import { guardHistories, runGuardHistory } from './guard-history.ts';
 import { histories, runHistory } from './history.ts';
+import { interruptedHistories, runInterruptedHistory } from './interrupted-history.ts';
 import type { Subject } from './resolver.ts';
 import { runStartHistory, startHistories } from './start-history.ts';
 
@@ -22,9 +23,9 @@ export interface Search {
 }
 
 /** The default kinds; see `README.md`. */
-export const kinds = ['sentinel', 'fuzz', 'start', 'eviction'] as const;
+export const kinds = ['sentinel', 'fuzz', 'start', 'eviction', 'interrupted'] as const;
 /** The guard's histories take longer, so they run only on request. */
-export const allKinds: readonly ['sentinel', 'fuzz', 'start', 'eviction', 'guard'] = [...kinds, 'guard'];
+export const allKinds: readonly [...typeof kinds, 'guard'] = [...kinds, 'guard'];
 export type Kind = (typeof allKinds)[number];
 
 /** Runs random histories until an invariant is violated. */
@@ -36,6 +37,7 @@ export function search(kind: Kind, options: Search): Promise<SearchResult> {
       options,
     );
   if (kind === 'eviction') return find(evictionHistories, runEvictionHistory, options);
+  if (kind === 'interrupted') return find(interruptedHistories, runInterruptedHistory, options);
   if (kind === 'start') return find(startHistories, runStartHistory, options);
   return kind === 'sentinel'
     ? find(histories, runHistory, options)

@@ -11,6 +11,7 @@ describe('the model', () => {
     ['fuzz', isFullRun ? 1000 : 300],
     ['start', isFullRun ? 500 : 150],
     ['eviction', isFullRun ? 200 : 50],
+    ['interrupted', isFullRun ? 300 : 100],
   ] as const)(
     'finds no violation: %s',
     async (kind, runs) => {

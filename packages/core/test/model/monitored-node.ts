@@ -34,6 +34,11 @@ export class MonitoredNode {
     return this.downSince !== undefined;
   }
 
+  /** Whether the sentinel is connected to the node, and has the reply to its last ping. */
+  get isResponsive(): boolean {
+    return this.hasLink && !this.isDown && this.#pingedAt === undefined;
+  }
+
   /** The node's row in `SENTINEL REPLICAS`. */
   listed(): ListedReplica {
     const { now } = this.#sentinel;
@@ -94,8 +99,10 @@ export class MonitoredNode {
     this.#info = { ...(of === undefined ? this.#info : { offset, hasLink }), at: now, of };
     if (name === master) {
       for (const node of world.nodes) if (node.of === name) this.#sentinel.watch(node.name);
-    } else if (of === undefined && failover?.candidate === name) failover.sawPromotion();
-    else if (of !== master && !failover && !isTilted) this.#reconfigure();
+    }
+    if (name === master || isTilted) return;
+    if (of === undefined && failover?.candidate === name) failover.sawPromotion();
+    else if (of !== master && !failover) this.#reconfigure();
   }
 
   /** Makes a second master, or the replica of another master, a replica of the sentinel's master. */

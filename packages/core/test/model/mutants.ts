@@ -2,7 +2,6 @@ import { sameAddress, type NodeAddress } from '../../src/address.ts';
 import type { Follower } from '../../src/topology/reporting/follower.ts';
 import { Followers } from '../../src/resolver/followers.ts';
 import { step } from '../../src/topology/decisions.ts';
-import { replacedId } from '../../src/topology/holds/holding.ts';
 import type { Change, Observation, Topology } from '../../src/topology/topology.ts';
 import type { Invariant } from './invariants.ts';
 import type { Kind } from './kinds.ts';
@@ -177,7 +176,7 @@ export const mutants: readonly Mutant[] = [
     breaks: 'writes reach our master',
     subject: withStep((before, observation, now) => {
       const [after, changes] = step(before, observation, now);
-      return [after.hold?.id === replacedId ? { ...after, hold: undefined } : after, changes];
+      return [after.hold?.kind === 'replaced' ? { ...after, hold: undefined } : after, changes];
     }),
   },
   {
@@ -198,6 +197,15 @@ export const mutants: readonly Mutant[] = [
       const [after, changes] = step(before, observation, now);
       const isUnannounced = after.failover?.leader === '';
       return isUnannounced && before.master ? [before, []] : [after, changes];
+    }),
+  },
+  {
+    what: 'an early move never expires',
+    breaks: 'traffic survives',
+    kind: 'interrupted',
+    subject: withStep((before, observation, now) => {
+      const provisional = before.provisional && { ...before.provisional, expiresAt: Infinity };
+      return step({ ...before, provisional }, observation, now);
     }),
   },
   {

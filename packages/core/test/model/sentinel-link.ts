@@ -204,6 +204,8 @@ function reportOf(sentinel: Sentinel): Report {
   return {
     master: world.node(namedMaster).address,
     configEpoch,
+    isMasterDown: sentinel.watchedMaster.isDown,
+    ...(!sentinel.watchedMaster.isResponsive && { isMasterUnresponsive: true }),
     leading: failover !== undefined,
     failover: failover?.stage && { stage: failover.stage, candidate: world.node(failover.candidate).address },
     replicas: sentinel.replicas().map(({ address, isUp, linkDownMs, offset, priority }) => ({

@@ -77,7 +77,7 @@ export function doubtfulReplicas(topology: Topology): NodeAddress[] {
 
 /** The master, if traffic is held only because it rejects writes. */
 export function readOnlyMaster({ master, verified, hold }: Topology): NodeAddress | undefined {
-  return verified && hold?.reason === 'few-replicas' && !hold.awaitsPromotion ? master : undefined;
+  return verified && hold?.kind === 'few-replicas' && !hold.awaitsPromotion ? master : undefined;
 }
 
 /**

@@ -22,7 +22,8 @@ export function discountStall(topology: Topology, now: number): Topology {
   const firstReportAt = isDiscovering(topology)
     ? (topology.firstReportAt ?? 0) + gapMs
     : topology.firstReportAt;
-  return { ...topology, holdCauses, firstReportAt, decidedAt: now };
+  const hold = topology.hold && { ...topology.hold, reportAt: topology.hold.reportAt + gapMs };
+  return { ...topology, hold, holdCauses, firstReportAt, decidedAt: now };
 }
 
 export function nextHeartbeatAt(topology: Topology): number {
@@ -30,7 +31,8 @@ export function nextHeartbeatAt(topology: Topology): number {
 }
 
 function canTimeOut(topology: Topology): boolean {
-  return (topology.hold !== undefined && topology.hold.until !== Infinity) || isDiscovering(topology);
+  const { hold } = topology;
+  return (hold !== undefined && Math.min(hold.until, hold.reportAt) !== Infinity) || isDiscovering(topology);
 }
 
 function isDiscovering({ master, firstReportAt, decidedAt, settings }: Topology): boolean {

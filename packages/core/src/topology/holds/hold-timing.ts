@@ -15,7 +15,7 @@ import type { Failover, Topology } from '../topology.ts';
  */
 export function holdDueAt(topology: Topology, failover: Failover): number {
   const { leader, since, inSyncAt } = failover;
-  if (!isMasterHealthy(topology) || topology.hold?.reason === 'failover') return since;
+  if (!isMasterHealthy(topology) || topology.hold?.kind === 'failover') return since;
   const latest = promotionDueAt(topology, failover) - topology.settings.holdLeadMs;
   const catchUpMs = inSyncAt === undefined ? (latest - since) / 2 : inSyncAt - since;
   return Math.max(since, latest - Math.max(catchUpMs, replicationDelayMs(topology, leader)));

@@ -34,10 +34,13 @@ export function promotionOf(topology: Topology, to: NodeAddress): Promotion {
 /** An old master that stops after the promotion, while clients wait for the announcement, has not caused the failover. */
 export function phasesAtMove(
   topology: Topology,
+  to: NodeAddress,
   { hasOldMasterSurvived }: Promotion,
   now: number,
 ): FailoverPhases {
-  const phases = { promotedAt: now, ...currentPhases(topology), movedAt: now };
+  const { failover } = topology;
+  const promotedAt = failover && sameAddress(failover.candidate, to) ? failover.promotedAt : undefined;
+  const phases = { promotedAt: promotedAt ?? now, ...currentPhases(topology), movedAt: now };
   if (hasOldMasterSurvived) delete phases.downAt;
   return phases;
 }

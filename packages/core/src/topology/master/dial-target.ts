@@ -3,7 +3,6 @@ import type { SwitchmasterError } from '../../errors.ts';
 import { isPending, reportedMasters } from './consensus.ts';
 import { diagnose } from '../reporting/diagnosis.ts';
 import { mayDiscover } from './discovery.ts';
-import { replacedId } from '../holds/holding.ts';
 import { announced } from '../selectors.ts';
 import type { Topology } from '../topology.ts';
 
@@ -13,7 +12,7 @@ import type { Topology } from '../topology.ts';
  * during which connection attempts should fail with the new master's error.
  */
 export function dialTarget(topology: Topology, now: number): NodeAddress | undefined {
-  if (topology.hold) return topology.hold.id === replacedId ? announced(topology, now)?.address : undefined;
+  if (topology.hold) return topology.hold.kind === 'replaced' ? announced(topology, now)?.address : undefined;
   if (topology.master === undefined && !mayDiscover(topology, now)) return standaloneNode(topology);
   // Reports from before the move may still name the old master.
   if (topology.verified && topology.master) return topology.master;

@@ -1,6 +1,6 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
-import { reportedMasters, reportingSentinels, type ReportedMaster } from './consensus.ts';
-import { activeFailover, currentPhases, leaderReportsNoFailover } from '../selectors.ts';
+import { reportedMasters, reportingSentinels } from './consensus.ts';
+import { currentPhases } from '../selectors.ts';
 import type { Failover, Topology } from '../topology.ts';
 
 /*
@@ -8,46 +8,24 @@ import type { Failover, Topology } from '../topology.ts';
  * stops both. If the other sentinels have not learned of the promotion by then, they undo it.
  */
 
-/**
- * Until this time, a move needs the report of another sentinel than the leader; `-Infinity` if it does not. The wait
- * ends before the hold does, because traffic would otherwise return to the old master.
- */
-export function needsOtherSentinelUntil(topology: Topology): number {
-  const failover = activeFailover(topology);
-  const { holdTimeoutMs } = topology.settings;
-  if (failover === undefined || holdTimeoutMs === undefined) return -Infinity;
-  if (failover.leaderLost || leaderReportsNoFailover(topology, failover)) return -Infinity;
-  return isPlanned(topology, failover) && mayStopWithMaster(topology, failover)
-    ? failover.since + holdTimeoutMs
-    : -Infinity;
-}
-
-/** Whether this is the candidate, and the leader is the only sentinel that reports it. */
-export function isKnownOnlyToLeader(
-  { failover }: Topology,
-  { address, supporters }: ReportedMaster,
-): boolean {
-  if (failover === undefined || !sameAddress(address, failover.candidate)) return false;
-  return supporters.every((key) => key === failover.leader);
-}
-
-/** A master that goes down during the failover is probably being stopped, so only an earlier outage counts. */
-function isPlanned(topology: Topology, { since }: Failover): boolean {
-  return topology.master === undefined || (currentPhases(topology).downAt ?? Infinity) > since;
-}
-
-/** Nobody stops a host after failing over to a replica on that same host. */
-function mayStopWithMaster(topology: Topology, { leader, candidate }: Failover): boolean {
+/** Whether the leader may be stopped together with the master. Nobody does that if the candidate is on that host too. */
+export function mayStopWithMaster(topology: Topology, failover: Failover): boolean {
+  const { leader, candidate } = failover;
   const master =
     topology.master ??
     reportedMasters(topology.sentinels).find(({ address }) => !sameAddress(address, candidate))?.address;
-  if (master === undefined) return false;
+  if (master === undefined || !isPlanned(topology, failover)) return false;
   const masterHosts = hostsOfNode(topology, master);
   const isMasterHost = (host: string): boolean => masterHosts.includes(host) && !isLoopback(host);
   return (
     hostsOfSentinel(topology, leader).some(isMasterHost) &&
     !hostsOfNode(topology, candidate).some(isMasterHost)
   );
+}
+
+/** A master that goes down during the failover is probably being stopped, so only an earlier outage counts. */
+function isPlanned(topology: Topology, { since }: Failover): boolean {
+  return topology.master === undefined || (currentPhases(topology).downAt ?? Infinity) > since;
 }
 
 /** The announced host, and its IP address. Another port shows that `mapAddress` leads to a gateway instead. */

@@ -1,10 +1,15 @@
+import { sameAddress, type NodeAddress } from '../../address.ts';
 import { currentPhases, isMaster } from '../selectors.ts';
-import type { Topology } from '../topology.ts';
+import type { Change, Topology } from '../topology.ts';
+import { reportingSentinels } from './consensus.ts';
 
 /*
- * `phases.downAt` tells a crash from a planned failover. It is set at the first sign of an outage. While the master stays
- * the same, it is cleared only when both this process and the sentinels reach the master again.
+ * An outage begins at its first sign, and ends only when both this process and the sentinels reach the master again.
+ * Sentinels reconnect only once a second, so they can still replace a master that is already back.
  */
+
+/** Sentinels publish no event when they reconnect, so they are polled. */
+const maxReportAgeMs = 50;
 
 /** Records that the master is down. `sentinel` is the one that has published `+sdown` or `+odown`, if any. */
 export function beginOutage(topology: Topology, now: number, sentinel?: string): Topology {
@@ -12,7 +17,33 @@ export function beginOutage(topology: Topology, now: number, sentinel?: string):
   const view = sentinel === undefined ? undefined : topology.sentinels.get(sentinel);
   if (sentinel === undefined || view?.report === undefined) return { ...topology, phases };
   const report = { ...view.report, isMasterDown: true };
-  return { ...topology, phases, sentinels: new Map(topology.sentinels).set(sentinel, { ...view, report }) };
+  const sentinels = new Map(topology.sentinels).set(sentinel, { ...view, report });
+  return { ...topology, phases, sentinels, wasReportedDown: true };
+}
+
+/** Records that a node which was unreachable has reported the role `master`, if clients are waiting for that node. */
+export function recordReturn(topology: Topology, address: NodeAddress, now: number): Topology {
+  const isAwaited = topology.master === undefined || sameAddress(topology.master, address);
+  return isAwaited && !topology.settings.standalone ? { ...topology, returnedAt: now } : topology;
+}
+
+/** Clears `returnedAt` once the sentinels have reconnected to the master, or the hold for them has timed out. */
+export function awaitSentinels(topology: Topology, now: number, emit: (change: Change) => void): Topology {
+  const { master, masterInstance, returnedAt, verified, settings } = topology;
+  if (master === undefined || returnedAt === undefined) return topology;
+  const isOverdue = topology.holdCauses.some(({ kind, until }) => kind === 'returned' && until <= now);
+  if (!verified || isOverdue) return { ...topology, returnedAt: undefined };
+  // If the same process is back, this client may only have lost its own connection, and earlier reports still count.
+  const isSameProcess = masterInstance?.runId !== undefined && masterInstance.since < returnedAt;
+  const validSince = isSameProcess ? -Infinity : returnedAt;
+  const awaited = reportsOfMaster(topology).filter(
+    ([, one]) => one.askedAt < validSince || one.isMasterDown || one.isMasterUnresponsive || one.leading,
+  );
+  if (awaited.length === 0 || settings.holdTimeoutMs === undefined)
+    return endOutage({ ...topology, returnedAt: undefined });
+  for (const [sentinel, { askedAt }] of awaited)
+    if (now === returnedAt || now >= askedAt + maxReportAgeMs) emit({ type: 'ask', sentinel });
+  return topology;
 }
 
 /**
@@ -21,10 +52,16 @@ export function beginOutage(topology: Topology, now: number, sentinel?: string):
  */
 export function endOutage(topology: Topology): Topology {
   const { downAt, ...phases } = currentPhases(topology);
-  if (downAt === undefined || topology.failover || topology.failoverStart) return topology;
-  const reports = [...topology.sentinels.values()].flatMap(({ report }) =>
-    report?.master && isMaster(topology, report.master) ? [report] : [],
+  const mayBeReplaced = topology.failover || topology.failoverStart || topology.returnedAt !== undefined;
+  if ((downAt === undefined && !topology.wasReportedDown) || mayBeReplaced) return topology;
+  const reports = reportsOfMaster(topology);
+  const isUp = reports.length > 0 && reports.every(([, one]) => one.isMasterDown === false && !one.leading);
+  if (!isUp) return topology;
+  return { ...topology, wasReportedDown: false, ...(downAt !== undefined && { phases }) };
+}
+
+function reportsOfMaster(topology: Topology): ReturnType<typeof reportingSentinels> {
+  return reportingSentinels(topology.sentinels).filter(
+    ([, { master }]) => master && isMaster(topology, master),
   );
-  const isUp = reports.length > 0 && reports.every((one) => one.isMasterDown === false && !one.leading);
-  return isUp ? { ...topology, phases } : topology;
 }

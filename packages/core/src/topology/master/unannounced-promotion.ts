@@ -1,6 +1,6 @@
 import { addressKey, sameAddress } from '../../address.ts';
 import { watchedReplicas } from './discovery.ts';
-import { announcementTimeoutMs, currentPhases } from '../selectors.ts';
+import { announcementTimeoutMs, currentPhases, isPromoted } from '../selectors.ts';
 import type { Failover, RoleReport, Topology } from '../topology.ts';
 
 /*
@@ -37,6 +37,17 @@ export function detectPromotion(topology: Topology, now: number): Topology {
     promotingSince: since,
   };
   return { ...topology, failover, phases: { ...currentPhases(topology), promotedAt: since } };
+}
+
+/** Updates {@link Failover.promotedAt}. Only the candidate's own reply shows that its promotion was undone. */
+export function trackPromotion(topology: Topology, now: number): Topology {
+  const { failover } = topology;
+  const role = failover && topology.roles.get(addressKey(failover.candidate));
+  if (!failover || !role || role.kind === 'unreachable' || role.detail === 'nothing') return topology;
+  const promotedAt = isPromoted(topology, failover) ? (failover.promotedAt ?? now) : undefined;
+  return promotedAt === failover.promotedAt
+    ? topology
+    : { ...topology, failover: { ...failover, promotedAt } };
 }
 
 function isFalseAlarm(topology: Topology, { leader, candidate }: Failover): boolean {

@@ -1,8 +1,7 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
 import { promotionOverdueMs } from '../../sentinel-timing.ts';
-import { earliestMoveAt } from '../master/coordinated-failover.ts';
-import { needsOtherSentinelUntil } from '../master/leader-on-master-host.ts';
-import { activeFailover, isPromotionSent, lacksNodeInfo, mayBeDemotedAgain } from '../selectors.ts';
+import { mayMoveEarly } from '../master/early-move.ts';
+import { activeFailover, isPromotionSent, lacksNodeInfo } from '../selectors.ts';
 import type { Failover, Topology } from '../topology.ts';
 
 /*
@@ -32,9 +31,5 @@ export function hasAcknowledgedSync(topology: Topology, failover: Failover): boo
 export function imminentMaster(before: Topology, topology: Topology, now: number): NodeAddress | undefined {
   const failover = activeFailover(topology);
   if (failover?.stage !== 'waiting' || before.failover?.stage === 'waiting') return undefined;
-  if (topology.settings.switchOn === 'announcement' || failover.leaderLost) return undefined;
-  const waits =
-    mayBeDemotedAgain(topology, failover) ||
-    now < Math.max(earliestMoveAt(topology), needsOtherSentinelUntil(topology));
-  return waits ? undefined : failover.candidate;
+  return mayMoveEarly(topology, failover, now) ? failover.candidate : undefined;
 }

@@ -8,6 +8,7 @@ import {
   unconfirmedReportedMaster,
   activeFailover,
   needsFastPolling,
+  isKnownOnlyToLeader,
   isMaster,
   isPromoted,
   isPromotionSent,
@@ -35,9 +36,13 @@ export function pollTargets(topology: Topology, now: number): PollTarget[] {
       list.push({ address: { host: address.host, port: address.port }, rate, info });
   };
   const failover = activeFailover(topology);
+  const successor = announced(topology, now);
+  // This precedes the candidate's rate, which is too slow for a move after a long hold.
+  if (successor && topology.master && !isKnownOnlyToLeader(topology, successor))
+    add(successor.address, 'fast');
   if (failover && now >= candidatePollDueAt(topology, failover))
     add(failover.candidate, needsFastPolling(topology, failover, now) ? 'fast' : 'medium');
-  add(announced(topology, now)?.address, topology.master ? 'fast' : 'medium');
+  add(successor?.address, 'medium');
   // Poll the first reported master early, so that its role is known when the other sentinels have replied.
   if (topology.master === undefined) add(reportedMasters(topology.sentinels)[0]?.address, 'medium');
   add(undoTarget(topology)?.address, 'medium');
@@ -69,7 +74,7 @@ export function pollTargets(topology: Topology, now: number): PollTarget[] {
 function masterRate(topology: Topology, failover: Failover | undefined, now: number): PollRate {
   if (!topology.verified || (failover && isPromoted(topology, failover))) return 'medium';
   // The master's offset during the hold shows later whether writes were lost.
-  if (topology.hold?.reason === 'failover') return 'fast';
+  if (topology.hold?.kind === 'failover') return 'fast';
   const awaitsSync =
     failover && failover.inSyncAt === undefined && now < candidatePollDueAt(topology, failover);
   return awaitsSync ? 'fast' : 'medium';

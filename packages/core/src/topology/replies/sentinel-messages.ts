@@ -66,6 +66,8 @@ export interface Report {
   readonly configEpoch: number;
   /** Whether this sentinel has marked the master as down. `undefined` if `SENTINEL MASTER` is denied. */
   readonly isMasterDown?: boolean;
+  /** This sentinel has no connection to the master, or no reply to its last `PING`. */
+  readonly isMasterUnresponsive?: true;
   /** The time since this sentinel switched to the master, or restarted. `undefined` if there was never a failover. */
   readonly masterAgeMs?: number;
   /** Whether this sentinel is leading a failover. */
@@ -106,12 +108,14 @@ export function parseReport(replies: readonly (Reply | undefined)[]): Report {
   const row = master === undefined ? new Map<string, string>() : asMap(master);
   const replicaRows = toRows(replicas);
   const configEpoch = toNumber(row.get('config-epoch'));
+  const isUnresponsive = flagsOf(row).has('disconnected') || toNumber(row.get('last-ping-sent')) > 0;
   const age = row.get('role-reported-time');
   return {
     master: toAddress(host, port),
     configEpoch,
     ...(configEpoch > 0 && age !== undefined && { masterAgeMs: toNumber(age) }),
     ...(row.has('flags') && { isMasterDown: isDown(row) }),
+    ...(isUnresponsive && { isMasterUnresponsive: true }),
     leading: flagsOf(row).has('failover_in_progress'),
     ...(flagsOf(row).has('coordinated_failover') && { isCoordinated: true }),
     failover: failoverIn(row, replicaRows),

@@ -9,12 +9,19 @@ import {
 import { isPending, reportedMasters } from '../master/consensus.ts';
 import { fewReplicasMs } from '../holds/expected-replicas.ts';
 import { isReplicaOverdue } from '../holds/few-replicas.ts';
-import type { HoldReason } from './follower.ts';
-import type { Topology } from '../topology.ts';
+import { isKnownOnlyToLeader } from '../selectors.ts';
+import type { HoldKind, Topology } from '../topology.ts';
 
-const holdExplanations: Readonly<Record<HoldReason, string>> = {
+const unannounced =
+  'a replica was promoted, and the sentinels have neither announced nor undone that. Check the log of the sentinel that leads the failover';
+
+const holdExplanations: Readonly<Record<HoldKind, string>> = {
   failover: 'a failover is in progress',
   announced: 'the new master has not confirmed its role',
+  replaced: 'the new master has not confirmed its role',
+  promoted: unannounced,
+  overdue: unannounced,
+  returned: 'the sentinels have not reconnected to the master since its outage',
   'leader-lost': 'the sentinel that led the failover has disconnected',
   demoted: 'the previous master has become a replica',
   'few-replicas': 'the master has fewer replicas than `min-replicas-to-write`',
@@ -28,7 +35,7 @@ export function diagnose(name: string, topology: Topology): SwitchmasterError {
   if (rejection) return rejection;
   if (topology.settings.standalone) return diagnoseStandalone(name, topology);
   const replying = views.filter((view) => view.state === 'connected' && view.report);
-  if (replying.length === 0) return diagnoseSentinels(name, topology);
+  if (replying.length === 0) return withHold(topology, diagnoseSentinels(name, topology));
   const [best] = reportedMasters(topology.sentinels);
   const reported = best?.address ?? topology.master;
   if (reported === undefined) {
@@ -68,7 +75,7 @@ function diagnoseStandalone(name: string, topology: Topology): SwitchmasterError
       `Node ${formatAddress(address)} is a replica, not a master.`,
     );
   const state = topology.hold
-    ? `traffic is held because ${holdExplanations[topology.hold.reason]}`
+    ? `traffic is held because ${holdExplanations[topology.hold.kind]}`
     : 'no node has reported the role master';
   return new SwitchmasterError('TIMED_OUT', `Master '${name}' is not available yet: ${state}.`);
 }
@@ -119,14 +126,20 @@ function describeMaster(name: string, address: NodeAddress): string {
 function diagnoseNode(name: string, topology: Topology, address: NodeAddress): SwitchmasterError {
   const role = topology.roles.get(addressKey(address));
   const master = describeMaster(name, address);
-  if (role?.kind === 'unreachable') return explain(name, topology, address, role.error);
-  if (role?.kind === 'replica') {
+  if (role?.kind === 'unreachable') return withHold(topology, explain(name, topology, address, role.error));
+  if (role?.kind === 'replica')
     return new SwitchmasterError('ROLE_MISMATCH', `${master}, but it is a replica.`);
-  }
-  const state = topology.hold
-    ? `traffic is held because ${holdExplanations[topology.hold.reason]}`
-    : 'it has not replied to ROLE yet';
+  const [best] = reportedMasters(topology.sentinels);
+  const kind = topology.hold?.kind ?? (best && isKnownOnlyToLeader(topology, best) ? 'promoted' : undefined);
+  const state = kind ? `traffic is held because ${holdExplanations[kind]}` : 'it has not replied to ROLE yet';
   return new SwitchmasterError('TIMED_OUT', `${master}, but ${state}.`);
+}
+
+/** Adds what the hold waits for, since the end of the other error would not end it. */
+function withHold({ hold }: Topology, error: SwitchmasterError): SwitchmasterError {
+  if (hold === undefined || configErrorCodes.has(error.code)) return error;
+  const message = `${toSentence(error.message)} Traffic is held because ${holdExplanations[hold.kind]}.`;
+  return new SwitchmasterError(error.code, message, { cause: error.cause });
 }
 
 function list(addresses: readonly NodeAddress[]): string {

@@ -3,9 +3,9 @@ import type { NodeAddress } from '../../address.ts';
 /**
  * Why traffic is held.
  *
- * - `failover`: the leading sentinel is about to promote a replica.
+ * - `failover`: the sentinels are replacing the master, or may still do so after its outage.
  * - `announced`: sentinels report a new master that has not confirmed its role yet.
- * - `leader-lost`: the leading sentinel disconnected after the promotion, before the others agreed.
+ * - `leader-lost`: the leading sentinel has disconnected after the promotion, or has not announced it in time.
  * - `demoted`: the master reports that it is a replica now.
  * - `few-replicas`: the master has fewer replicas than `min-replicas-to-write` requires, and is about to get one.
  * - `minority`: a majority of the sentinels is unreachable (`onMinority: 'hold'`).

@@ -55,7 +55,7 @@ function sentinel(name: string, report?: Partial<Report & { askedAt: number }>):
 
 const at = (topology: Partial<Topology>): Topology => ({ ...emptyTopology(settings, 0), ...topology });
 const known = { master: A, verified: true, configEpoch: 1 };
-const hold = { reason: 'failover', id: 'x', since: 0, until: 2000, heldSince: 0 } as const;
+const hold = { kind: 'failover', id: 'x', since: 0, until: 2000, heldSince: 0, reportAt: 2000 } as const;
 const failover = {
   ...{
     leader: 's1',
@@ -68,7 +68,14 @@ const failover = {
   },
   stage: 'selected',
 } as const;
-const provisional = { leader: 's1', leaderLost: false, aborted: false, since: 0, epochBefore: 1 };
+const provisional = {
+  leader: 's1',
+  leaderLost: false,
+  aborted: false,
+  since: 0,
+  expiresAt: 1500,
+  epochBefore: 1,
+};
 
 describe('the phase is', () => {
   it.each<[TopologySnapshot['phase'], string, Partial<Topology>]>([

@@ -1,0 +1,188 @@
+import { expect, test } from 'vitest';
+import { step } from '../../src/topology/decisions.ts';
+import { nextHoldAt } from '../../src/topology/holds/hold-causes.ts';
+import { safeUntil } from '../../src/topology/holds/safe-until.ts';
+import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
+import { diagnose } from '../../src/topology/reporting/diagnosis.ts';
+import {
+  A,
+  B,
+  C,
+  aborted,
+  cases,
+  connected,
+  hasReplicas,
+  isDown,
+  isMaster,
+  isReplicaOf,
+  listed,
+  lost,
+  promoted,
+  promotedChanges,
+  publishes,
+  reports,
+  runHistory,
+  settled,
+  stage,
+  start,
+  threeSentinels,
+  tick,
+  type History,
+} from './history.ts';
+
+const promotion: History = [
+  [5000, stage('s1', 'selected', B)],
+  [5100, stage('s1', 'waiting', B), isMaster(B)],
+];
+const held = [start, '5000 hold failover'];
+const markedDown = reports('s3', A, 1, { isMasterDown: true });
+const seenByLeader = reports('s1', B, 2, { leading: true });
+
+cases('an early move', [
+  {
+    title: 'follows a short outage, and expires 1.5 s after that began',
+    history: [...settled, [4700, isDown(A)], ...promotion, [9000, tick]],
+    actions: [...held, '5100 move A→B promotion', '6200 hold leader-lost'],
+  },
+  {
+    title: 'expires 1.5 s after the selection, until another sentinel reports the new master',
+    history: [...promoted, [1000, seenByLeader], [9000, reports('s2', B, 2)]],
+    actions: [...promotedChanges, '1600 hold leader-lost', '9000 release confirmed'],
+  },
+  {
+    title: 'does not expire after the announcement, even if no majority is reachable',
+    history: [...promoted, [900, lost('s2'), reports('s1', B, 2)], [9000, tick]],
+    actions: promotedChanges,
+  },
+  {
+    title: 'is not confirmed by a sentinel that has missed an earlier failover',
+    history: [...promoted, [900, reports('s2', B, 0)], [9000, tick]],
+    actions: [...promotedChanges, '1600 hold leader-lost'],
+  },
+  {
+    title: 'does not follow an outage of 1.5 s',
+    history: [...settled, [3600, isDown(A)], ...promotion],
+    actions: held,
+  },
+  {
+    title: 'does not follow a hold of 1.5 s',
+    history: [
+      ...settled,
+      [3600, reports('s1', A, 1, { replicas: [listed(C)] }), hasReplicas(A, 0, true)],
+      ...promotion,
+    ],
+    actions: [start, '3600 hold few-replicas'],
+  },
+  {
+    title: 'does not follow a discovery of 1.5 s',
+    history: [[0, ...threeSentinels.flatMap((one) => [connected(one), reports(one, A)])], ...promotion],
+    actions: [],
+  },
+  {
+    title: 'is not made if a sentinel reports the master as down',
+    history: [...settled, [4900, markedDown], ...promotion],
+    actions: held,
+  },
+  {
+    title: 'is not made if a sentinel has done so in this outage',
+    history: [...settled, [4800, publishes('s3', { kind: 'down' })], [4900, reports('s3', A)], ...promotion],
+    actions: held,
+  },
+  {
+    title: 'is not made if a sentinel has done so before the discovery',
+    history: [
+      [0, ...threeSentinels.map(connected), reports('s1', A), reports('s2', A), markedDown],
+      [5000, stage('s1', 'selected', B), isMaster(A), reports('s3', A)],
+      ...promotion.slice(1),
+    ],
+    actions: ['5000 start A', '5000 hold failover'],
+  },
+  {
+    title: 'is made again once that outage has ended',
+    history: [
+      ...settled,
+      [100, publishes('s3', { kind: 'down' })],
+      [900, reports('s3', A), isMaster(A)],
+      ...promotion,
+    ],
+    actions: [...held, '5100 move A→B promotion'],
+  },
+  {
+    title: 'has no limits if holds are disabled',
+    settings: { holdTimeoutMs: undefined },
+    history: [...settled, [100, isDown(A), markedDown], ...promotion, [9000, tick]],
+    actions: [start, '5100 move A→B promotion'],
+  },
+]);
+
+/** A and B are both masters, and traffic has not moved. */
+const unannounced: History = [...settled, [4900, markedDown], ...promotion];
+
+cases('an unannounced promotion holds traffic', [
+  {
+    title: 'until another sentinel than the leader reports it',
+    history: [...unannounced, [9000, seenByLeader, isMaster(B)], [9100, reports('s2', B, 2)]],
+    actions: [...held, '9100 move A→B announcement'],
+  },
+  {
+    title: 'until it is aborted, even if the candidate is unreachable',
+    history: [...unannounced, [6000, isDown(B)], [60_000, aborted('s1')]],
+    actions: [...held, '60000 release aborted'],
+  },
+  {
+    title: 'until it is undone',
+    history: [...unannounced, [15_000, isReplicaOf(B, A)]],
+    actions: [...held, '15000 release confirmed'],
+  },
+  {
+    title: 'until its leader is lost, and the master is confirmed',
+    history: [...unannounced, [9000, lost('s1')], [9050, isMaster(A)]],
+    actions: [...held, '9050 release confirmed'],
+  },
+  {
+    title: 'until its leader is lost, if the master is down',
+    history: [...unannounced, [6000, isDown(A)], [9000, lost('s1')]],
+    actions: [...held, '9000 release confirmed'],
+  },
+  {
+    title: 'while no sentinel can say which of the two masters counts',
+    history: [...promoted, [180, ...threeSentinels.map((one) => lost(one))], [9000, isMaster(A)]],
+    actions: [...promotedChanges, '180 hold leader-lost', '1180 minority'],
+  },
+  {
+    title: "also if only the leader's report has shown it",
+    history: [...settled, [100, seenByLeader, isMaster(B)], [9000, tick]],
+    actions: [start, '100 hold announced'],
+  },
+]);
+
+test.each<[string, History, number]>([
+  ['before the move', unannounced, 7000],
+  [
+    'after a crash',
+    [...settled, ...promotion.slice(0, 1), [5050, markedDown, isDown(A)], ...promotion.slice(1)],
+    7000,
+  ],
+  ['after an early move', promoted, 3600],
+])('a long hold %s is reported once, with its cause', (_, history, reportedAt) => {
+  const { end, faults } = runHistory([...history, [60_000, tick]]);
+  expect(faults.filter((at) => at > (end.hold?.heldSince ?? 0) + 100)).toEqual([reportedAt]);
+  expect(diagnose('mymaster', end).message).toContain('neither announced nor undone');
+});
+
+test('a hold is not reported for the time in which the process was stalled', () => {
+  expect(step(runHistory(unannounced).end, tick(9000), 9000)[1]).toEqual([]);
+});
+
+test('an early move expires before the next write, even if timers are late', () => {
+  expect(nextHoldAt(runHistory(promoted).end)).toBe(1600);
+});
+
+test('late replies of the old master are held back for as long as the traffic', () => {
+  expect(safeUntil(runHistory([...unannounced, [9000, tick]]).end)).toBeLessThan(5100);
+});
+
+test('the candidate is polled at once after a late announcement', () => {
+  const { end } = runHistory([...unannounced, [15_000, reports('s2', B, 2)]]);
+  expect(pollTargets(end, 15_000)[0]).toMatchObject({ address: B, rate: 'fast' });
+});

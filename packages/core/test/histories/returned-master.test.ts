@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { step } from '../../src/topology/decisions.ts';
+import {
+  A,
+  B,
+  cases,
+  connected,
+  isDown,
+  isMaster,
+  keyOf,
+  lost,
+  reports,
+  reportsHistory,
+  runHistory,
+  settled,
+  stage,
+  start,
+  threeSentinels,
+  tick,
+  type History,
+  type ObservationAt,
+} from './history.ts';
+
+const runs = (runId: string): ObservationAt => reportsHistory(A, runId, 0, { runId });
+const allReport = threeSentinels.map((one) => reports(one, A));
+const disconnected = reports('s3', A, 1, { isMasterUnresponsive: true });
+const outage: History = [...settled, [10, runs('first')], [100, isDown(A)]];
+const restarted: History = [...outage, [3000, runs('second')]];
+const held = [start, '3000 reconnect', '3000 hold failover'];
+
+cases('a master that returns from an outage', [
+  ...([{ isMasterUnresponsive: true }, { isMasterDown: true }, { leading: true }] as const).map((fields) => ({
+    title: `gets no traffic while a sentinel reports ${JSON.stringify(fields)}`,
+    history: [
+      ...restarted,
+      [3010, ...allReport.slice(0, 2), reports('s3', A, 1, fields)],
+      [3800, ...allReport],
+    ] satisfies History,
+    actions: [...held, '3800 release confirmed'],
+  })),
+  {
+    title: 'gets traffic after hold.timeoutMs, and is not held again',
+    history: [...restarted, [3010, disconnected], [9000, disconnected]],
+    actions: [...held, '5000 release deadline'],
+  },
+  {
+    title: 'gets none if the sentinels replace it, and its queue waits for the announcement',
+    history: [
+      ...restarted,
+      [3100, runs('second')],
+      [3300, stage('s1', 'selected', B)],
+      [3400, ...allReport.slice(1), stage('s1', 'waiting', B), isMaster(B)],
+      [4300, reports('s2', B, 2), isMaster(B)],
+    ],
+    actions: [...held, '4300 move A→B announcement'],
+  },
+  {
+    title: 'is held by a resolver that started during the outage',
+    history: [
+      [0, ...threeSentinels.map(connected), ...allReport, isDown(A)],
+      [900, isMaster(A)],
+      [950, ...allReport],
+    ],
+    actions: ['900 start A', '900 hold failover', '950 release confirmed'],
+  },
+  {
+    title: 'is held after a hang that a sentinel has noticed too',
+    history: [...outage, [110, disconnected], [3000, runs('first')], [3010, ...allReport]],
+    actions: [start, '3000 hold failover', '3010 release confirmed'],
+  },
+  {
+    title: 'is not held if only this client had lost its connection',
+    history: [...outage, [3000, runs('first')]],
+    actions: [start],
+  },
+  {
+    title: 'is not held if no sentinel is reachable',
+    history: [...outage, [2900, ...threeSentinels.map((one) => lost(one))], [3000, runs('second')]],
+    actions: [start, '3000 reconnect'],
+  },
+  ...([{ holdTimeoutMs: undefined }, { standalone: true }] as const).map((settings) => ({
+    title: `is not held without ${'standalone' in settings ? 'Sentinel' : 'holds'}`,
+    settings,
+    history: restarted,
+    actions: [start, '3000 reconnect'],
+  })),
+]);
+
+test('only the sentinels that have not reconnected are polled', () => {
+  const { end } = runHistory([...restarted, [3010, ...allReport.slice(0, 2), disconnected]]);
+  expect(step(end, tick(3020), 3020)[1]).toEqual([]);
+  expect(step(end, tick(3110), 3110)[1]).toEqual([{ type: 'ask', sentinel: keyOf('s3') }]);
+});
