@@ -35,6 +35,7 @@ import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { FailoverTrace } from './failover-trace.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
+import { logEvent } from './log-event.ts';
 import { TickTimer } from './tick-timer.ts';
 import { Subscribers, type Subscriber } from './subscribers.ts';
 import { monitorKey } from './sharing-key.ts';
@@ -215,8 +216,8 @@ export class MasterMonitor {
     address: NodeAddress,
     { node }: Pick<ParsedResolverOptions, 'node'> = this.#options,
   ): NodeEndpoint {
-    const { plainText } = this.#options.node;
-    const endpoint = endpointAt(address, 'node', { ...node, plainText }, this.#options, this.#fallbacks);
+    const { plainText, replied } = this.#options.node;
+    const endpoint = endpointAt(address, 'node', { ...node, plainText, replied }, this.#options, this.#fallbacks);
     if (this.#source.adaptEndpoint) return this.#source.adaptEndpoint(endpoint);
     return { ...endpoint, verify: (role) => this.#verify(endpoint, role) };
   }
@@ -284,6 +285,7 @@ export class MasterMonitor {
     const emitted = toEvent(change, this.#options.name, this.#topology.configEpoch, at, acknowledgedThrough);
     if (emitted.type === 'switch') this.#lastSwitch = emitted.event;
     this.#trace.record(emitted);
+    logEvent(emitted);
     this.#subscribers.publish(emitted.type, emitted.event);
   }
 

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
@@ -84,6 +85,7 @@ class MasterResolver implements Resolver {
   readonly #monitor: MasterMonitor;
   readonly #cleanups: (() => void)[];
   readonly #closing = createCloseController();
+  #id: string | undefined;
   #lastTopology: TopologySnapshot | undefined;
   #lastSafeUntil: number | undefined;
 
@@ -228,6 +230,11 @@ class MasterResolver implements Resolver {
     this.#emitter.emit('topology', this.#lastTopology);
     this.#emitter.clear();
     await this.#shared?.release();
+  }
+
+  /** Nest 10 merges dynamic modules whose options serialize alike, and two deployments can have the same name. */
+  toJSON(): object {
+    return { name: this.name, database: this.database, id: (this.#id ??= randomUUID()) };
   }
 
   [Symbol.asyncDispose](): Promise<void> {
