@@ -6,6 +6,14 @@ import type { RoleReport, MasterChange, Topology } from '../topology.ts';
 /*
  * A failover loses what the old master wrote after the offset at which the new one was promoted. The result is 0 only if
  * the polls show no write beyond that offset. What they cannot show is reported as unknown.
+ *
+ * The old master's replication stream, at a later measurement:
+ *
+ *             common       countedThrough          after          through
+ *   ────────────┼────────────────┼───────────────────┼───────────────┼────────────▶
+ *    replicated │ counted before │ no write          │ counted now   │ no write
+ *
+ * `common` is the offset of the promotion. `after` and `through` are those of the polls around the last write.
  */
 
 /** The data lost in the last change of master; `undefined` until the old master has been polled again. */
