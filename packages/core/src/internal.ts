@@ -48,3 +48,4 @@ export { isPromotionExpected } from './event-loop/event-loop-lag.ts';
 export { encodeCommand } from './wire/resp/encoder.ts';
 export { MessageCounter } from './wire/resp/message-counter.ts';
 export { diagnose } from './resolver/diagnose.ts';
+export { remainingPublishDelayMs } from './stream/facts.ts';

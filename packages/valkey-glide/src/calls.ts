@@ -1,6 +1,11 @@
 import { AsyncResource } from 'node:async_hooks';
 import { SwitchmasterError, type Deployment, type Resolver } from '@switchmaster/core';
-import { diagnose, isPromotionExpected, validate } from '@switchmaster/core/internal';
+import {
+  diagnose,
+  isPromotionExpected,
+  remainingPublishDelayMs,
+  validate,
+} from '@switchmaster/core/internal';
 import { ClosingError, TimeoutError, type Batch, type GlideClient } from '@valkey/valkey-glide';
 import { CircuitBreaker } from './circuit-breaker.ts';
 import { Connection } from './connection.ts';
@@ -79,8 +84,14 @@ export class Calls {
     this.#masterTimeouts = new Timeouts(masterTimeoutMs, () => this.#readyClient !== undefined);
     // For durable writes, add the timeout of WAIT to the request timeout.
     const timeoutMs = (options.requestTimeout || defaultRequestTimeoutMs) + (durable?.timeoutMs ?? 0);
-    // Before the hold, a reply may be waiting for a replica's confirmation.
-    this.#requestTimeouts = new Timeouts(timeoutMs, () => this.connection.isHeld || isPromotionExpected());
+    // Before the hold, a reply may be waiting for a replica's confirmation. After it, a message waits for its subscribers.
+    this.#requestTimeouts = new Timeouts(
+      timeoutMs,
+      () =>
+        this.connection.isHeld ||
+        isPromotionExpected() ||
+        remainingPublishDelayMs(this.connection.resolver) > 0,
+    );
     this.connection = new Connection(source, options, streamOptions, {
       onReady: () => this.#startWaiting(),
       onError: (error) => this.#rejectWaiting(error),

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { createResolver } from '@switchmaster/core';
+import { isPromotionExpected } from '@switchmaster/core/internal';
 import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { Batch, GlideClient, ProtocolVersion } from '@valkey/valkey-glide';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -45,6 +46,20 @@ test('`requestTimeout` does not count the time that a command is held', async ()
   expect(master.data.size).toBe(0);
   abort();
   expect(await written).toBe('OK');
+});
+
+test('nor the time that a message waits for its subscribers', async () => {
+  const { client, resolver, replica, sentinel } = await startHold({ requestTimeout: 150 });
+  let movedAt = Infinity;
+  resolver.on('switch', ({ at }) => (movedAt = at));
+  replica.reply('publish', ':1\r\n');
+  const published = client.publish('message', 'channel');
+  await eventually(() => expect(isPromotionExpected()).toBe(false));
+  replica.promote();
+  sentinel.group('mymaster').fields = {};
+  sentinel.switchMaster(replica);
+  expect(await published).toBe(1);
+  expect(performance.timeOrigin + performance.now()).toBeGreaterThanOrEqual(movedAt + 250);
 });
 
 test('nor the time from the first event of a failover until the hold', async () => {

@@ -2,6 +2,7 @@ import { now } from '../clock.ts';
 import { replyCheckFacts } from '../connection/reply-gate.ts';
 import { allowsReads, confirmUntilOf, safeUntilOf } from '../cross-copy.ts';
 import type { Facts, Moves } from '../engine/events.ts';
+import { publishDelayMs } from '../engine/sending/publish-delay.ts';
 import { diagnose } from '../resolver/diagnose.ts';
 import { isPromotionExpected, msSinceLastPoll } from '../event-loop/event-loop-lag.ts';
 import { polledThrough } from '../event-loop/poll-clock.ts';
@@ -24,6 +25,12 @@ export function factsOf(resolver: Resolver): ResolverFacts {
   return facts;
 }
 
+/** For how much longer the resolver's streams may delay a message, and the commands behind it. Usually 0. */
+export function remainingPublishDelayMs(resolver: Resolver): number {
+  const planned = byResolver.get(resolver)?.moves().planned;
+  return planned ? Math.max(0, planned.movedAt + publishDelayMs - now()) : 0;
+}
+
 /** `Infinity` unless traffic is held for a promotion. `-Infinity` keeps the resolver from recording an acknowledgement. */
 function earliestPromotion(resolver: Resolver): number {
   return safeUntilOf(resolver, -Infinity);
@@ -37,22 +44,25 @@ function createFacts(resolver: Resolver): ResolverFacts {
     wasMasterDown: false,
     hasSurvived: undefined,
     promoted: undefined,
+    planned: undefined,
   };
   let movedAt = -Infinity;
   const createdAt = now();
   resolver.on('switch', (event) => {
     if (!event.from) return;
     const { position, hasOldMasterSurvived } = promotionIn(event) ?? {};
+    movedAt = event.phases.movedAt ?? -Infinity;
+    const { downAt, selectedAt = movedAt, heldAt = movedAt } = event.phases;
     moves = {
       ...moves,
       total: moves.total + 1,
-      wasMasterDown: event.phases.downAt !== undefined,
+      wasMasterDown: downAt !== undefined,
       hasSurvived: hasOldMasterSurvived ? true : undefined,
       promoted: position && { address: event.to, position },
+      planned: downAt === undefined ? { beganAt: Math.min(selectedAt, heldAt), movedAt } : undefined,
     };
     if (!keepsCheckedWrites(event))
       moves = { ...moves, lossy: moves.lossy + 1, keptThrough: keptThrough(event) };
-    movedAt = event.phases.movedAt ?? -Infinity;
   });
   // The old master has survived if it replied after the promotion. If the move could not tell, the first measured loss
   // decides: 0 bytes mean that it has no write that the new master lacks.

@@ -90,6 +90,8 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    * such a command by this many milliseconds more than its timeout, it returns null instead of taking an item.
    */
   readonly blockingGraceMs?: number | undefined;
+  /** @internal The library's own timeouts that run while a command is queued. They shorten the delay of messages. */
+  readonly clientTimeoutsMs?: readonly (number | undefined)[] | undefined;
   /** Returns the number and size of the commands queued in the client library, for the resolver's `resume` event. */
   readonly waiting?: (() => HeldCommands | undefined) | undefined;
   /** Called with the number of commands that were just sent. */
@@ -120,6 +122,7 @@ const optionNames = Object.keys({
   isResendable: 0,
   previous: 0,
   blockingGraceMs: 0,
+  clientTimeoutsMs: 0,
   waiting: 0,
   onSent: 0,
   onReceived: 0,

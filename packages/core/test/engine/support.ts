@@ -54,6 +54,7 @@ export class TestDriver {
     wasMasterDown: false,
     hasSurvived: undefined,
     promoted: undefined,
+    planned: undefined,
   };
   readonly dials: Connection[] = [];
   readonly names: Map<Connection, string> = new Map();
@@ -144,6 +145,7 @@ export class TestDriver {
       wasMasterDown,
       hasSurvived: undefined,
       promoted: undefined,
+      planned: undefined,
     };
     this.safeUntil = Infinity;
     this.confirmUntil = -Infinity;

@@ -4,6 +4,7 @@ import type { Request } from '../protocol/request.ts';
 import { isSentAlone } from '../recovery/resend-limits.ts';
 import { replicaConnection, type Engine, type Reads } from '../state.ts';
 import { sendCommands } from './commands.ts';
+import { awaitsSubscribers } from './publish-delay.ts';
 import { goesToReplica, isIndependent, passesWriteHold } from './routing.ts';
 
 /** The offsets around a batch cannot tell which of its commands a new master has, so batches are kept small. */
@@ -80,6 +81,10 @@ function sendBatch(
     const request = engine.requests.peek();
     if (!request || accepts?.(request) === false) break;
     if (connection.traffic === 'held' && !passesWriteHold(request)) break;
+    if (awaitsSubscribers(engine, request)) {
+      engine.requests.backdateBlocking();
+      break;
+    }
     const isAlone = isSentAlone(request);
     if (isAlone && (requests.length > 0 || !isIdle(connection))) break;
     engine.requests.shift();

@@ -4,6 +4,7 @@ import type { Batch, Offsets } from '../exchange.ts';
 import { parseRequest, type Request } from '../protocol/request.ts';
 import { beginOffsetQuery, canQueryOffset } from '../sending/offset-queries.ts';
 import { endsRange, planOffsets, type OffsetRanges } from '../sending/offset-ranges.ts';
+import { awaitsSubscribers } from '../sending/publish-delay.ts';
 import { calledScript } from '../session/script-use.ts';
 import { receivesPushes } from '../session/session.ts';
 import type { Engine } from '../state.ts';
@@ -50,7 +51,7 @@ function parseIfSimple(engine: Engine, server: string, source: Buffer): Request[
   let isInTransaction = false;
   for (let at = 0; at < source.length;) {
     const request = parseRequest(source, at);
-    if (!request || !('command' in request)) return undefined;
+    if (!request || !('command' in request) || awaitsSubscribers(engine, request)) return undefined;
     const { kind, isKnown, isBlocking } = request.command;
     if (kind === (isInTransaction ? 'exec' : 'multi') && engine.session.watch === 'none')
       isInTransaction = !isInTransaction;

@@ -1,0 +1,36 @@
+import { waitUntil } from '../effects.ts';
+import type { Request } from '../protocol/request.ts';
+import { queuedCommands } from '../session/transaction.ts';
+import type { Engine } from '../state.ts';
+
+/**
+ * How long messages wait after a planned move. Each process moves by itself, and Redis drops a message whose subscriber
+ * has not arrived yet.
+ */
+export const publishDelayMs = 250;
+
+/** Returns whether the request must stay queued for the subscribers. If so, schedules a step for the end of the delay. */
+export function awaitsSubscribers(engine: Engine, request: Request): boolean {
+  if (!isPublish(request) && request.command.kind !== 'exec') return false;
+  const until = delayedUntil(engine);
+  if (engine.now >= until || request.retry?.reply) return false;
+  // A transaction that began on the old master was restored with its messages.
+  if (!isPublish(request) && !queuedCommands(engine.session.transaction).some(isPublish)) return false;
+  waitUntil(engine, until);
+  return true;
+}
+
+/**
+ * The delay must fail no command. A client's timeout also runs during the failover, so both together take at most half
+ * of it. A client that has ended its side may be about to exit.
+ */
+function delayedUntil({ facts, options, input }: Engine): number {
+  const { planned } = facts.moves();
+  if (!planned || options.role !== 'master' || input === 'ended') return -Infinity;
+  const timeouts = (options.clientTimeoutsMs ?? []).map(Number).filter((ms) => ms > 0);
+  return Math.min(planned.movedAt + publishDelayMs, planned.beganAt + Math.min(...timeouts) / 2);
+}
+
+function isPublish({ command }: Request): boolean {
+  return command.effect === 'other' && (command.name === 'publish' || command.name === 'spublish');
+}
