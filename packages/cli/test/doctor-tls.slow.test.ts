@@ -8,7 +8,7 @@ import {
   selfSignedCertificate,
   startCluster,
 } from '@switchmaster/testing';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { runRules } from '../src/doctor/run-rules.ts';
 import type { Snapshot } from '../src/doctor/snapshot.ts';
 import { findings, assertNoLeaks, ofRule, optionsFor, takeSnapshot } from './doctor-support.ts';
@@ -48,6 +48,19 @@ it('certificates that fail verification', async () => {
 const snapshotNow = (): Promise<Snapshot> =>
   takeSnapshot(optionsFor(cluster, { sentinel: { tls: trusting }, node: { tls: trusting } }));
 const day = 24 * 60 * 60 * 1000;
+
+it('a CA that expires before the certificates that it has issued', async () => {
+  const issuedAt = new Date(Date.now() + 3 * day);
+  issuedAt.setUTCFullYear(issuedAt.getUTCFullYear() - 10);
+  vi.setSystemTime(issuedAt);
+  const expiring = selfSignedCertificate();
+  vi.useRealTimers();
+  await using servers = await startCluster({ tls: issueCertificate(expiring), replicas: 1, sentinels: 1 });
+  const access = { tls: { ca: expiring.ca } };
+  const found = ofRule('certificate-expiry', await findings(servers, { sentinel: access, node: access }));
+  expect(found.map(({ severity }) => severity)).toEqual(['problem', 'problem', 'problem']);
+  expect(found[0]?.what).toMatch(/^A CA certificate .* expires in \d days/);
+});
 
 it('an expired or expiring certificate, and its renewal', async () => {
   const [node] = cluster.nodes;

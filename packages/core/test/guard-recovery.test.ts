@@ -108,3 +108,15 @@ describe.runIf(isRedis7OrLater)('a master that restarts from an old snapshot', (
     expect(events.guard.map(({ action }) => action)).not.toContain('elect');
   });
 });
+
+it('a master that restarts empty is replaced, although it accepts writes', async () => {
+  await using cluster = await startServers({ 'min-replicas-to-write': '0' });
+  await using resolver = await startGuard(cluster, { graceMs: 60_000 });
+  const old = await cluster.master();
+  await writeDurably(old, 'key', 2);
+  await cluster.kill(old);
+  await cluster.restart(old);
+  const master = await cluster.masterAfter(old);
+  expect(await master.command('GET', 'key')).toBe('value');
+  await eventually(() => expect(resolver.topology.master).toMatchObject({ port: master.port }));
+});
