@@ -52,14 +52,15 @@ function createFacts(resolver: Resolver): ResolverFacts {
     if (!event.from) return;
     const { position, hasOldMasterSurvived } = promotionIn(event) ?? {};
     movedAt = event.phases.movedAt ?? -Infinity;
-    const { downAt, selectedAt = movedAt, heldAt = movedAt } = event.phases;
+    const at = now();
+    const { downAt, selectedAt = at, heldAt = at } = event.phases;
     moves = {
       ...moves,
       total: moves.total + 1,
       wasMasterDown: downAt !== undefined,
       hasSurvived: hasOldMasterSurvived ? true : undefined,
       promoted: position && { address: event.to, position },
-      planned: downAt === undefined ? { beganAt: Math.min(selectedAt, heldAt), movedAt } : undefined,
+      planned: downAt === undefined ? { beganAt: Math.min(selectedAt, heldAt), movedAt: at } : undefined,
     };
     if (!keepsCheckedWrites(event))
       moves = { ...moves, lossy: moves.lossy + 1, keptThrough: keptThrough(event) };
