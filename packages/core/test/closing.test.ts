@@ -77,6 +77,7 @@ const waits: Record<string, (fakes: Fakes, resolver: () => Resolver) => Promise<
 const idleStates: Record<string, (fakes: Fakes, resolver: Resolver) => Promise<void>> = {
   'everything is healthy': () => Promise.resolve(),
   'a move is provisional': async (fakes, resolver) => {
+    fakes.select(at(fakes.sentinels, 0), fakes.replica);
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(resolver.topology.phase).toBe('provisional'));
   },

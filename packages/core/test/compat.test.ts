@@ -25,6 +25,7 @@ describe('the option and member names of earlier releases', () => {
       { leave: (to) => moves.push(to) },
     );
     const socket = await connection.open();
+    fakes.select(at(fakes.sentinels, 0), fakes.replica);
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(moves).toEqual([addressOnly(fakes.replica)]));
     connection.close();

@@ -108,7 +108,6 @@ describe('a failover', () => {
     (fault) =>
       retryOnStall(async () => {
         await using cluster = await startCluster({ downAfterMs });
-        await using observer = await cluster.observe();
         await using resolver = resolverOf(cluster);
         const recorder = new Recorder(resolver);
         const old = await cluster.master();
@@ -117,10 +116,10 @@ describe('a failover', () => {
         await cluster[fault](old);
         const master = await cluster.masterAfter(old);
         expect.soft(await write(resolver, 'after')).toBe(master.address);
-        expect(recorder.calls.at(-1)).toBe(`move ${master.address} promotion`);
-        const { movedAt, announcedAt } = await movedAndAnnounced(recorder, observer);
-        expect(movedAt).toBeLessThan(announcedAt);
-        expect(recorder.events.switch.at(-1)?.phases.downAt).toBeLessThan(movedAt);
+        expect(recorder.calls.at(-1)).toBe(`move ${master.address} announcement`);
+        const { downAt, promotedAt = NaN, movedAt = NaN } = recorder.events.switch.at(-1)?.phases ?? {};
+        expect(downAt).toBeLessThan(promotedAt);
+        expect(promotedAt).toBeLessThanOrEqual(movedAt);
 
         const calls = recorder.calls.length;
         if (fault === 'kill') await cluster.restart(old);

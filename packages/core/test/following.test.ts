@@ -214,6 +214,7 @@ describe('a move at the promotion', () => {
   it('is held again if the leader is lost, until the other sentinels agree', async () => {
     await using fixture = await createFixture();
     const { calls, replica } = fixture;
+    fixture.select(at(fixture.sentinels, 0), replica);
     fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(2));
     await at(fixture.sentinels, 0).close();
@@ -226,6 +227,7 @@ describe('a move at the promotion', () => {
   it('is undone if the announcement is overdue and the other sentinels still report the old master', async () => {
     await using fixture = await createFixture();
     const { calls, master, replica } = fixture;
+    fixture.select(at(fixture.sentinels, 0), replica);
     fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(2));
     await at(fixture.sentinels, 0).close();
@@ -270,7 +272,8 @@ describe('suspect()', () => {
       ).toBe(true),
     );
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(master));
-    expect(calls).toEqual([]);
+    // The fake has no run ID, so it may have restarted.
+    expect(calls).toEqual(['hold failover', 'release confirmed']);
   });
 
   it('causes a move if the change is confirmed', async () => {
@@ -633,6 +636,7 @@ describe('observers', () => {
     resolver.on('switch', onSwitch);
     undoHold();
     resolver.off('switch', onSwitch);
+    fixture.select(at(fixture.sentinels, 0), replica);
     fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(2));
     expect(heard).toEqual([]);

@@ -139,8 +139,12 @@ describe('the address of the master', () => {
     assign(fakes.master, returned);
 
     expect(await failed).toMatchObject([{ code: 'ROLE_MISMATCH' }]);
-    expect(recorder.calls).toEqual([`move ${formatAddress(fakes.master)} announcement`]);
     expect(await connectedPort(resolver)).toBe(returned.port);
+    expect(recorder.calls).toEqual([
+      `move ${formatAddress(fakes.master)} announcement`,
+      'hold failover',
+      'release confirmed',
+    ]);
   });
 });
 

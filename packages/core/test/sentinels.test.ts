@@ -289,6 +289,7 @@ describe('sentinels are discovered', () => {
         ].sort(),
       ),
     );
+    fakes.select(at(fresh, 0), fakes.replica);
     fakes.promote(at(fresh, 0), fakes.replica);
     await eventually(() =>
       expect(calls).toEqual(['hold failover', `move ${formatAddress(fakes.replica)} promotion`]),
