@@ -8,6 +8,7 @@ import {
   startProxy,
   type FakeNode,
 } from '@switchmaster/testing';
+import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { describe, expect, it } from 'vitest';
 import { addressOf, createResolver, formatAddress, type Deployment, type Resolver } from '../src/index.ts';
 import { FollowingConnection } from '../src/adapter/index.ts';
@@ -161,10 +162,11 @@ describe('several nodes', () => {
 });
 
 describe('the endpoint of a managed service', () => {
-  it.each<[string, (old: FakeNode, next: FakeNode) => void]>([
+  it.for<[string, (old: FakeNode, next: FakeNode) => void]>([
     ['is a replica now', (old, next) => old.demote(addressOnly(next))],
     ['still reports the role master', () => {}],
-  ])('resolves to a new node after a failover, while the old one %s', async (_, demote) => {
+  ])('resolves to a new node after a failover, while the old one %s', async ([, demote], context) => {
+    requireLoopbacks(context);
     const hosts = [loopback, loopback.replace(/\d+$/, '2')] as const;
     await using old = await startFakeNode({ host: hosts[0] });
     await using next = await startFakeNode({ host: hosts[1], port: old.port, role: 'replica', master: old });
