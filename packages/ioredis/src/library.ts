@@ -11,9 +11,16 @@ export interface LoadedClass {
   readonly folder: string;
 }
 
+/** `createRequire` is not imported, because bundlers declare that name. */
+function requireFrom(path: string): NodeJS.Require {
+  if (typeof process.getBuiltinModule === 'function')
+    return process.getBuiltinModule('node:module').createRequire(path);
+  const needed = Number.parseInt(process.versions.node, 10) > 20 ? '22.3' : '20.19';
+  throw new Error(`@switchmaster/ioredis needs Node.js ${needed} or later, but this is ${process.version}.`);
+}
+
 export function loadIoredis(): ClientConstructor<Client> {
-  // The CommonJS build needs the name `require` itself, and bundlers declare `createRequire`.
-  const load = process.getBuiltinModule('node:module').createRequire(import.meta.url);
+  const load = requireFrom(import.meta.url);
   try {
     return (load('ioredis') as { default: ClientConstructor<Client> }).default;
   } catch (cause) {
@@ -32,7 +39,7 @@ let cached: { readonly modules: number; readonly classes: readonly LoadedClass[]
 /** The client classes in the module cache. There may be several copies. Bundled ones are not found. */
 export function loadedClasses(): readonly LoadedClass[] {
   // A bundle may lack `import.meta.url`. Any path leads to the same cache.
-  const { cache } = process.getBuiltinModule('node:module').createRequire(process.execPath);
+  const { cache } = requireFrom(process.execPath);
   const { length } = Object.keys(cache);
   if (length !== cached.modules)
     cached = { modules: length, classes: Object.values(cache).flatMap(classesOf) };

@@ -37,6 +37,8 @@ export function register(redis: object): void {
 }
 
 if (isEnabled) {
+  if (Number.parseInt(process.versions.node, 10) < 20)
+    throw new Error(`@switchmaster/node-redis needs Node.js 20.19 or later, but this is ${process.version}.`);
   for (const [file, module] of Object.entries(load.cache)) {
     const folder = /^.*[\\/]node_modules[\\/]@redis[\\/]client(?=[\\/])/.exec(file)?.[0];
     if (folder) onLoad(module?.exports, file, folder);
