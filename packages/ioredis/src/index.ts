@@ -8,6 +8,7 @@ import {
   type ServerOptions,
 } from '@switchmaster/core';
 import { parseDurable, parseReadReplicas, ResolverLease } from '@switchmaster/core/adapter';
+import { checkDeploymentKeys, checkFirstArgument } from '@switchmaster/core/internal';
 import type { Redis, RedisOptions } from 'ioredis';
 import { FailoverConnector } from './connector/connector.ts';
 import { graceMs, type ResolverSource } from './connector/source.ts';
@@ -25,7 +26,6 @@ export type { ClientConstructor } from './library.ts';
 // oxlint-disable-next-line typescript/no-deprecated -- A released name.
 export type { DurableOptions } from '@switchmaster/core';
 export type { DurableWriteOptions, ReadReplicasOptions } from '@switchmaster/core';
-import { checkDeploymentKeys, checkFirstArgument } from '@switchmaster/core/internal';
 
 type AddressOption = 'Connector' | 'host' | 'port' | 'path' | 'family' | 'role' | ReplacedOption;
 
@@ -64,6 +64,17 @@ export interface SentinelConnection {
 }
 
 /**
+ * Creates a client of the class `options.client` that follows the master, for iovalkey or a specific copy of ioredis.
+ *
+ * @example
+ * import { Redis } from 'iovalkey';
+ * const valkey = createRedis(resolver, { client: Redis });
+ */
+export function createRedis<Instance extends Client>(
+  resolver: Resolver | Deployment,
+  options: FollowingOptions<Instance['options']> & { readonly client: ClientConstructor<Instance> },
+): Instance;
+/**
  * Creates an ordinary ioredis client that follows the master. It has all of ioredis' methods and options.
  *
  * `resolver` may also be options or a URL. The resolver that is created from them is closed with the client and its
@@ -76,16 +87,7 @@ export interface SentinelConnection {
  *
  * @example
  * const redis = createRedis(process.env.REDIS_URL ?? 'redis://localhost:6379'); // with or without Sentinel
- *
- * @example
- * import { Redis } from 'iovalkey';
- * const valkey = createRedis(resolver, { client: Redis });
  */
-export function createRedis<Instance extends Client>(
-  resolver: Resolver | Deployment,
-  options: FollowingOptions<Instance['options']> & { readonly client: ClientConstructor<Instance> },
-): Instance;
-/** Creates an ordinary ioredis client that follows the master, from the installed ioredis. */
 export function createRedis(resolver: Resolver | Deployment, options?: FollowingOptions): Redis;
 export function createRedis(
   resolver: Resolver | Deployment,
