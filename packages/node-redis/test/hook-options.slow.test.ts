@@ -82,18 +82,18 @@ const nextStatus = (client: Redis): Promise<string> =>
 const io = {
   nodeTransport: (mode, options) => transport((to) => ioredis(mode, { ...options, natMap: masterAt(to) })),
   sentinelTransport: (mode, options) => transport((to) => ioredis(mode, { ...options, sentinels: [to] })),
-  async session(mode, options) {
+  session: async (mode, options) => {
     const client = ioredis(mode, options);
     await once(client, 'ready');
     return sessionIn(await client.client('INFO'));
   },
-  async withoutSentinel(mode, options) {
+  withoutSentinel: async (mode, options) => {
     return await nextStatus(
       ioredis(mode, { ...options, sentinels: [await listen((socket) => socket.destroy())] }),
     );
   },
   /** How often an `INCR` runs if its connection closes in place of the first reply. */
-  async lostReply(mode, options) {
+  lostReply: async (mode, options) => {
     let runs = 0;
     const relay = await listen((socket) => {
       const node = connect(master).on('error', ignore);
@@ -120,7 +120,7 @@ const node = {
     transport((to) => nodeRedis(mode, { ...options, ...noRetry, nodeAddressMap: masterAt(to) })),
   sentinelTransport: (mode, options) =>
     transport((to) => nodeRedis(mode, { ...options, ...noRetry, sentinelRootNodes: [to] })),
-  async session(mode, options) {
+  session: async (mode, options) => {
     const client = await nodeRedis(mode, options);
     const session = sessionIn(await client.use((lease) => lease.sendCommand(false, ['CLIENT', 'INFO'])));
     return { session, replicas: [...client.getReplicaNodes().values()] };

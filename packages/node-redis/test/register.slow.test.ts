@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { register } from '../src/register/index.ts';
 
 const hookFile = await bundleProgram('packages/node-redis/src/register/index.ts');
+const ioredisHookFile = await bundleProgram('packages/ioredis/src/register/index.ts');
 
 let cluster: Cluster;
 beforeAll(async () => {
@@ -87,4 +88,40 @@ test('an error names the options of createSentinel()', async () => {
   await expect(redis.createSentinel({ name: 'mymaster', sentinelRootNodes }).connect()).rejects.toThrow(
     'Check `sentinelClientOptions.username` and `sentinelClientOptions.password`',
   );
+});
+
+const interrupted = new URL('programs/interrupted.mjs', import.meta.url);
+
+test('NODE_DEBUG shows each client and each decision of both hooks, without keys or values', async () => {
+  const { host, port } = await cluster.master();
+  const options = { name: cluster.name, sentinels: cluster.sentinels, master: { host, port } };
+  const flags = ['--import', hookFile, '--import', ioredisHookFile];
+  const log = await new ChildApp(interrupted, options, flags, { NODE_DEBUG: 'switchmaster' }).end();
+  const lines = log.replaceAll(/ \d+\.\d+\.\d+ /g, ' ').match(/(?<= )(hook|ioredis|node-redis): .*/g);
+  expect(lines?.toSorted()).toEqual([
+    "hook: adopt a client of ioredis for the master 'mymaster'",
+    "hook: adopt a client of ioredis for the master 'mymaster'",
+    "hook: adopt a client of node-redis for the master 'mymaster'",
+    'hook: leave a client of ioredis alone: it has no `sentinels`',
+    'hook: leave all clients of node-redis alone, except those of createSentinel()',
+    'ioredis: reject BLPOP: it may have run, and resending is off',
+    'ioredis: resend BLPOP: it may have run, and `autoResendUnfulfilledCommands` is on',
+    'node-redis: resend BLPOP: it may have run, and `repeat` is on',
+  ]);
+  expect(log).not.toContain('secret');
+});
+
+test.each([
+  ['node-redis', '18.20.5', '20.19', hookFile],
+  ['ioredis', '18.20.5', '20.19', ioredisHookFile],
+  ['ioredis', '22.2.0', '22.3', ioredisHookFile],
+])('the hook for %s on Node.js %s asks for %s', async (library, version, needed, file) => {
+  const simulate = `delete process.getBuiltinModule; Object.defineProperty(process.versions, 'node', { value: '${version}' })`;
+  const program = new ChildApp(interrupted, {}, [
+    '--import',
+    `data:text/javascript,${simulate}`,
+    '--import',
+    file,
+  ]);
+  expect(await program.end()).toContain(`Error: @switchmaster/${library} needs Node.js ${needed} or later`);
 });

@@ -7,6 +7,7 @@ import {
   type NodeAddress,
 } from '@switchmaster/core';
 import { parseReadReplicas, RecentWrites, type ResolverLease } from '@switchmaster/core/adapter';
+import { debug } from '@switchmaster/core/internal';
 import { rejectQueued } from '../internals.ts';
 import { emitAfterMove, needsNewConnection } from '../move-events.ts';
 import { roleOf, streamOptionsOf, type ClientOptions } from '../options.ts';
@@ -123,7 +124,10 @@ export class FailoverConnector {
     const client = clientWith(this.#options);
     this.firstError = error;
     this.#retries.isResolverClosed = isSwitchmasterError(error) && error.code === 'CLOSED';
-    if (client && rejection) rejectQueued(client, rejection);
+    if (client && rejection) {
+      debug?.(`ioredis: reject all queued commands: ${error?.message}`);
+      rejectQueued(client, rejection);
+    }
     return new Socket().destroy();
   }
 

@@ -1,5 +1,11 @@
 import type { FailoverStream } from '@switchmaster/core';
-import { commandInfo, impliesNoEffect, inDoubtError, isServerControl } from '@switchmaster/core/internal';
+import {
+  commandInfo,
+  debug,
+  impliesNoEffect,
+  inDoubtError,
+  isServerControl,
+} from '@switchmaster/core/internal';
 import {
   optionsOf,
   queueFirst,
@@ -8,6 +14,7 @@ import {
   type Command,
   type QueuedCommand,
 } from '../internals.ts';
+import { logDecision, rejectBecause } from './log-decision.ts';
 import { limitResends } from './resend-limit.ts';
 
 /*
@@ -39,17 +46,24 @@ export function settleInFlight(client: Client): void {
   for (const { command } of sentPart(queue.toArray(), unsent)) markPossiblyRun(command);
   limitResends(client);
   rejectServerControls(client);
-  if (options.autoResendUnfulfilledCommands) return;
+  if (options.autoResendUnfulfilledCommands)
+    return debug && logResends(queue.toArray(), '`autoResendUnfulfilledCommands` is on');
   const kept: QueuedCommand[] = [];
   for (let item = queue.shift(); item; item = queue.shift()) {
     const { command, select } = item;
     // Separate the command from its pipeline, which ioredis writes only when it has all its commands.
     if (!mayHaveRun(command) || isSubscription(item) || command.name === 'quit')
       kept.push({ command, select });
-    else command.reject(inDoubtError(command.name));
+    else rejectBecause('it may have run, and resending is off', command, inDoubtError(command.name));
   }
+  if (debug) logResends(kept, 'it is safe to repeat');
   if (options.enableOfflineQueue) queueFirst(client, kept);
   else for (const { command } of kept) client.sendCommand(command);
+}
+
+function logResends(items: readonly QueuedCommand[], rule: string): void {
+  for (const { command } of items)
+    logDecision('resend', command, mayHaveRun(command) ? `it may have run, and ${rule}` : 'it has not run');
 }
 
 /** A command such as `SHUTDOWN` or `CLIENT KILL` was meant for the previous server. */
@@ -62,12 +76,14 @@ function rejectServerControls(client: Client): void {
   if (rejected.length === 0) return;
   // ioredis would wait for the missing command before it writes the rest of its pipeline.
   for (const item of client.prevCommandQueue?.toArray() ?? []) Reflect.set(item, 'stream', undefined);
-  for (const command of rejected) command.reject(inDoubtError(command.name));
+  for (const command of rejected)
+    rejectBecause('it was meant for the previous server', command, inDoubtError(command.name));
 }
 
 /** For a client that has ended. ioredis forgets these commands if a handshake has failed since, so they would never settle. */
 export function rejectInFlight(client: Client): void {
-  for (const command of takeInFlight(client, () => true)) command.reject(new Error('Connection is closed.'));
+  for (const command of takeInFlight(client, () => true))
+    rejectBecause('the client has ended', command, new Error('Connection is closed.'));
 }
 
 /** If the resend of a write is refused or times out, the error must not suggest that the write has had no effect. */
@@ -76,8 +92,11 @@ function markPossiblyRun(command: Command): void {
   possiblyRun.add(command);
   if (command.inTransaction || commandInfo(command.name).effect !== 'write') return;
   const reject = command.reject.bind(command);
-  command.reject = (error) =>
-    reject(impliesNoEffect(error) ? inDoubtError(command.name, { cause: error }) : error);
+  command.reject = (error) => {
+    if (!impliesNoEffect(error)) return reject(error);
+    logDecision('reject', command, 'it may have run, and its resend has failed');
+    reject(inDoubtError(command.name, { cause: error }));
+  };
 }
 
 /** The commands that may have taken effect. A transaction has had none if its `EXEC` was not sent. */

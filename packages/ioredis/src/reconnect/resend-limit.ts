@@ -1,6 +1,7 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { blockedMs, commandInfo, maxResends } from '@switchmaster/core/internal';
 import { takeInFlight, type Client, type Command } from '../internals.ts';
+import { rejectBecause } from './log-decision.ts';
 
 const lossesOf = new WeakMap<Command, { readonly count: number; readonly at: number }>();
 
@@ -18,7 +19,7 @@ export function limitResends(client: Client): void {
     lossesOf.set(command, { count, at: now });
   }
   for (const command of takeInFlight(client, (one) => (lossesOf.get(one)?.count ?? 0) > maxResends))
-    command.reject(tooManyLosses(command));
+    rejectBecause('it was resent too often', command, tooManyLosses(command));
 }
 
 function tooManyLosses({ name }: Command): Error {

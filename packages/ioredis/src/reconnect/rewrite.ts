@@ -1,7 +1,8 @@
 import { withRemainingTimeout } from '@switchmaster/core/adapter';
 import { BlockingOrder, commandInfo, type BlockingTimer } from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
-import { isInTransaction, ping, transactionRewriter, type Rewriter } from './transactions.ts';
+import { logDecision } from './log-decision.ts';
+import { isInTransaction, onSettled, ping, transactionRewriter, type Rewriter } from './transactions.ts';
 
 /** ioredis passes a command to `sendCommand()` again when it takes the command from a queue. */
 const wasIssued: unique symbol = Symbol('switchmaster.wasIssued');
@@ -31,9 +32,7 @@ function startTimer(client: object, command: Command): BlockingTimer {
   const order = blockingOrders.get(client) ?? new BlockingOrder();
   blockingOrders.set(client, order);
   const timer = order.add();
-  const [resolve, reject] = [command.resolve.bind(command), command.reject.bind(command)];
-  command.resolve = (reply) => (timer.end(performance.now()), resolve(reply));
-  command.reject = (error) => (timer.end(performance.now()), reject(error));
+  onSettled(command, () => timer.end(performance.now()));
   return timer;
 }
 
@@ -45,6 +44,7 @@ function waitRewriter(command: Command, name: string): Rewriter {
     const isResent = wasSent && !command.inTransaction;
     wasSent = true;
     if (!isResent) return undefined;
+    logDecision('skip', command, 'it cannot confirm the writes of a lost connection');
     command.resolve = () => resolve(name === 'wait' ? 0 : [0, 0]);
     return ping;
   };

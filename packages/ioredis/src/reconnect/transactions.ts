@@ -1,6 +1,7 @@
 import { abortedTransactionMs, inDoubtError } from '@switchmaster/core/internal';
 import type { Client, Command } from '../internals.ts';
 import { mayHaveRun } from './in-flight.ts';
+import { logDecision } from './log-decision.ts';
 
 /*
  * A server forgets `WATCH` and `MULTI` with their connection, but ioredis sends the remaining commands on the next one.
@@ -165,9 +166,17 @@ function mergeWhenSettled(watches: Watches, command: Command): void {
     watches.delete(command);
     watches.set('settled', (watches.get('settled') ?? connection) === connection ? connection : 'several');
   };
+  onSettled(command, merge);
+}
+
+/** Calls `listener` before the application gets the command's reply or error. */
+export function onSettled(command: Command, listener: () => void): void {
   const resolve = command.resolve.bind(command);
-  command.resolve = (reply) => (merge(), resolve(reply));
-  onRejected(command, merge);
+  command.resolve = (reply) => {
+    listener();
+    resolve(reply);
+  };
+  onRejected(command, listener);
 }
 
 function onRejected(command: Command, listener: (error: Error) => void): void {
@@ -180,12 +189,14 @@ function onRejected(command: Command, listener: (error: Error) => void): void {
 
 /** `null` means that nothing was run, which is unknown if this `EXEC` was sent before. */
 function discardInstead(command: Command): string {
+  logDecision(mayHaveRun(command) ? 'reject' : 'skip', command, 'its WATCH was lost with the connection');
   const resolve = command.resolve.bind(command);
   command.resolve = () => (mayHaveRun(command) ? command.reject(inDoubtError(command.name)) : resolve(null));
   return '*1\r\n$7\r\ndiscard\r\n';
 }
 
 function abort(command: Command): string {
+  logDecision('reject', command, 'its transaction was interrupted');
   const reject = command.reject.bind(command);
   command.resolve = command.reject = () =>
     reject(new Error('EXECABORT Transaction discarded because its connection was lost'));

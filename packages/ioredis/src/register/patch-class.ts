@@ -1,5 +1,6 @@
 import { formatAddress } from '@switchmaster/core';
-import { renameOptionsInError, type ResolverLease } from '@switchmaster/core/adapter';
+import { renameOptionsInError } from '@switchmaster/core/adapter';
+import { debug } from '@switchmaster/core/internal';
 import { hookConstructor } from '../constructor-hook.ts';
 import type { Client, RedisClass } from '../internals.ts';
 import { roleOf } from '../options.ts';
@@ -45,29 +46,20 @@ function replaceConnector(client: ConstructingClient, library: string, log: Log)
   const { options } = client;
   // A duplicate inherits the connector, but may have other options.
   if (options.Connector === SentinelConnector) delete options.Connector;
-  if (!options.sentinels || options.Connector) return;
-  const lease = tryLease(options, (reason) =>
-    log(`${library} keeps its own Sentinel support for '${options.name}': ${reason}`),
-  );
-  if (!lease) return;
-  options.Connector = SentinelConnector;
-  // The lease is normally released when a connection ends. This covers a client that ends without ever connecting.
-  client.on('end', () => lease.release(client));
-  const target = options.role === 'master' ? `the master '${lease.name}'` : `the replicas of '${lease.name}'`;
-  log(
-    `${library} follows ${target}, sentinels ${options.sentinels.map((one) => formatAddress(sentinelAddress(one))).join(', ')}`,
-  );
-}
-
-function tryLease(
-  options: SentinelClientOptions,
-  onInvalid: (reason: string) => void,
-): ResolverLease | undefined {
+  if (options.Connector) return debug?.(`hook: leave a client of ${library} alone: it has a \`Connector\``);
+  if (!options.sentinels) return debug?.(`hook: leave a client of ${library} alone: it has no \`sentinels\``);
   try {
-    roleOf(options.role);
-    return sourceFor(options).lease;
+    const nodes = roleOf(options.role) === 'master' ? 'the master' : 'the replicas of';
+    const { lease } = sourceFor(options);
+    const sentinels = options.sentinels.map((one) => formatAddress(sentinelAddress(one))).join(', ');
+    options.Connector = SentinelConnector;
+    // The lease is normally released when a connection ends. This covers a client that ends without ever connecting.
+    client.on('end', () => lease.release(client));
+    debug?.(`hook: adopt a client of ${library} for ${nodes} '${lease.name}'`);
+    log(`${library} follows ${nodes} '${lease.name}', sentinels ${sentinels}`);
   } catch (error) {
-    onInvalid(renameOptionsInError(error as Error, optionNames).message);
-    return undefined;
+    const { message } = renameOptionsInError(error as Error, optionNames);
+    debug?.(`hook: leave a client of ${library} alone: ${message}`);
+    log(`${library} keeps its own Sentinel support for '${options.name}': ${message}`);
   }
 }

@@ -1,4 +1,5 @@
 import { AsyncResource } from 'node:async_hooks';
+import { debug } from '@switchmaster/core/internal';
 
 interface Entry {
   readonly order: number;
@@ -34,6 +35,7 @@ export class Backlog {
   }
 
   reject(error: unknown): void {
+    if (this.#entries.size > 0) debug?.(`node-redis: reject all queued commands: ${String(error)}`);
     for (const { reject } of this.#entries) reject(error);
   }
 }

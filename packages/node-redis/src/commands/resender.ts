@@ -3,6 +3,8 @@ import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
 import { restoreError } from '@switchmaster/core/adapter';
 import {
   BlockingOrder,
+  commandInfo,
+  debug,
   impliesNoEffect,
   inDoubtError,
   maxResends,
@@ -108,14 +110,21 @@ export class Resender {
     for (let call = first, error = cause, repeats = 0, mayHaveRun = false; ;) {
       const progress = error instanceof Error ? progressByError.get(error) : undefined;
       restoreError(error);
-      if (!progress) throw mayHaveRun && this.#hidesFirstAttempt(error, call) ? inDoubt(first, error) : error;
+      if (!progress) {
+        if (!mayHaveRun || !this.#hidesFirstAttempt(error, call)) throw error;
+        debug?.(decision('reject', first, mayHaveRun, 'its resend has failed'));
+        throw inDoubt(first, error);
+      }
       mayHaveRun ||= progress === 'in-flight' || (call.hasReplies !== undefined && (await call.hasReplies()));
       const isAllowed = progress === 'never-sent' || (this.#options.repeat && repeats++ < maxResends);
       const elapsedMs = timer && progress === 'in-flight' ? timer.elapsedMs(sentAt, performance.now()) : 0;
       const next = isAllowed ? await call.resume(progress, elapsedMs) : undefined;
-      // Errors of node-redis itself, such as `SocketTimeoutError`, keep their class.
-      if (!next || !this.#client.isOpen)
+      if (!next || !this.#client.isOpen) {
+        debug?.(decision('reject', first, mayHaveRun, this.#rejectionReason(isAllowed)));
+        // Errors of node-redis itself, such as `SocketTimeoutError`, keep their class.
         throw mayHaveRun && isSwitchmasterError(error) ? inDoubt(first, error) : error;
+      }
+      debug?.(decision('resend', next, repeats > 0, repeats > 0 ? '`repeat` is on' : 'is safe to send'));
       sentAt = performance.now();
       this.#collect(error as Error);
       if (repeats > 1) this.#pauseFor((repeats - 1) * pauseStepMs);
@@ -125,6 +134,12 @@ export class Resender {
         [call, error] = [next, nextError];
       }
     }
+  }
+
+  #rejectionReason(isAllowed: boolean): string {
+    if (!this.#client.isOpen) return 'the client is closed';
+    if (isAllowed) return 'it depends on the lost connection';
+    return this.#options.repeat ? 'it was resent too often' : 'resending is off';
   }
 
   /** Whether the error of a resend, such as a timeout in the queue, would suggest that the call has had no effect. */
@@ -178,6 +193,11 @@ function notSentError(cause: Error): Error {
   const error = new SwitchmasterError('MASTER_UNREACHABLE', message, { cause });
   progressByError.set(error, 'never-sent');
   return error;
+}
+
+function decision(action: string, { sideEffect }: Call, mayHaveRun: boolean, reason: string): string {
+  const name = sideEffect && commandInfo(sideEffect).isKnown ? sideEffect : 'a command';
+  return `node-redis: ${action} ${name}: it ${mayHaveRun ? 'may have' : 'has not'} run, and ${reason}`;
 }
 
 function inDoubt({ sideEffect }: Call, cause: unknown): unknown {

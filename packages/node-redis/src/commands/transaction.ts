@@ -1,3 +1,4 @@
+import { debug } from '@switchmaster/core/internal';
 import { infoOf, type Args, type Guard } from './calls.ts';
 import { QueuedCommand, type BatchCounter } from './queued-command.ts';
 
@@ -18,7 +19,7 @@ export interface TransactionOwner extends BatchCounter {
 }
 
 /**
- * A transaction that the application sends command by command. It runs whole or not at all: once its connection is lost, or
+ * A transaction that the application sends command by command. Once its connection is lost, or
  * one of its commands has timed out, `PING` is sent in place of the others, and `DISCARD` in place of `EXEC`. An aborted
  * transaction never stays open on the server, where it would answer all later commands with `QUEUED`.
  */
@@ -96,6 +97,7 @@ export class Transaction {
         const value = await end.finish(reply);
         if (Array.isArray(value) || value === null) return value as unknown;
         if (this.isAborted) throw abortedError();
+        debug?.('node-redis: skip EXEC: its WATCH was lost with the connection');
         return null;
       },
     };
@@ -152,6 +154,7 @@ function rejectPong(reply: unknown): unknown {
 }
 
 function abortedError(): Error {
+  debug?.('node-redis: reject a command: its transaction was interrupted');
   return new Error(
     'EXECABORT Transaction discarded because its connection was lost or one of its commands was not sent. ' +
       'Commands are rejected until EXEC or DISCARD, or for a few seconds.',

@@ -1,5 +1,6 @@
 import { formatAddress } from '@switchmaster/core';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
+import { debug } from '@switchmaster/core/internal';
 import type { SentinelClass } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { optionNames, type SentinelOptions } from '../sentinel/options.ts';
@@ -16,14 +17,17 @@ export function patchClass(
   log: (line: string) => void,
 ): void {
   if (patched in Class) return;
+  debug?.(`hook: leave all clients of ${name} alone, except those of createSentinel()`);
   const { factory } = Class;
   const patch = (sentinel: Sentinel, options: SentinelOptions): Sentinel => {
     try {
       patchSentinel(sentinel, library(), options);
       const sentinels = options.sentinelRootNodes.map(formatAddress).join(', ');
+      debug?.(`hook: adopt a client of ${name} for the master '${options.name}'`);
       log(`${name} follows the master '${options.name}', sentinels ${sentinels}`);
     } catch (error) {
       const { message } = renameOptionsInError(error as Error, optionNames);
+      debug?.(`hook: leave a client of ${name} alone: ${message}`);
       log(`${name} keeps its own Sentinel support for '${options.name}': ${message}`);
     }
     return sentinel;
