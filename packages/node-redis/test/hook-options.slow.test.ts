@@ -37,7 +37,7 @@ function ioredis(mode: Mode, options: object): Redis {
   const all = { name, sentinels: [sentinel], ...options };
   // With its own connector, a client stays plain even if an earlier test file has loaded the hook.
   const client =
-    mode === 'plain' ? new Redis({ ...all, Connector: SentinelConnector as never }) : new HookedRedis(all);
+    mode === 'plain' ? new Redis({ ...all, Connector: SentinelConnector }) : new HookedRedis(all);
   onTestFinished(() => client.disconnect());
   expect(client.options.Connector, 'the hook adopts the client').toBeDefined();
   return client.on('error', ignore);
@@ -209,7 +209,7 @@ const table: Record<string, Row[]> = {
 
 describe.for(Object.entries(table))('the hook reads options as %s does', ([, rows]) => {
   describe.for(rows)('%s', ([option, values, observe, toOptions]) => {
-    test.for(values)('%j', async (value) => {
+    test.for(values.map((value) => ({ value })))('$value', async ({ value }) => {
       const options = toOptions?.(value) ?? { [option]: value };
       const expected = await observe('plain', options);
       expect(await observe('preload hook', options)).toEqual(expected);
