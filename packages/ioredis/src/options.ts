@@ -8,6 +8,8 @@ import type { SentinelOptions } from './sentinel-options.ts';
 export interface ClientOptions extends SentinelOptions, RetryHooks {
   readonly role?: 'master' | 'slave' | 'slave-master' | undefined;
   readonly connectTimeout?: number | undefined;
+  readonly commandTimeout?: number | undefined;
+  readonly socketTimeout?: number | undefined;
   readonly disconnectTimeout?: number | undefined;
   readonly blockingTimeout?: number | undefined;
   readonly blockingTimeoutGrace?: number | undefined;
@@ -43,6 +45,7 @@ export function streamOptionsOf(options: ClientOptions): AdapterStreamOptions {
     database: 0,
     failFast: true,
     connectTimeoutMs: options.connectTimeout,
+    clientTimeoutsMs: [options.commandTimeout, options.socketTimeout],
     credentials: () => credentialsIn(options),
   };
 }

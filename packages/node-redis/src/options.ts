@@ -142,6 +142,15 @@ export function parseOptions(options: ClientOptions, parent?: ClientConfig): Cli
   };
 }
 
+/** node-redis stops a command's timer when it writes the command, so from then on the stream must enforce the timeout. */
+export function streamTimeouts(config: ClientConfig, defaultMs: number | undefined): AdapterStreamOptions {
+  const { timeout } = { timeout: defaultMs, ...config.commandOptions };
+  return {
+    masterTimeoutMs: config.stream.masterTimeoutMs ?? (timeout || undefined),
+    clientTimeoutsMs: [timeout, config.socket.socketTimeout],
+  };
+}
+
 /** The master sends invalidations only for keys that were read from the master. */
 export function assertNoCache({ clientSideCache, emitInvalidate }: ClientOptions): void {
   if (!clientSideCache && !emitInvalidate) return;

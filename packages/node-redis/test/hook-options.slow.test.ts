@@ -37,14 +37,14 @@ function ioredis(mode: Mode, options: object): Redis {
   const all = { name, sentinels: [sentinel], ...options };
   // With its own connector, a client stays plain even if an earlier test file has loaded the hook.
   const client =
-    mode === 'plain' ? new Redis({ ...all, Connector: SentinelConnector }) : new HookedRedis(all);
+    mode === 'plain' ? new Redis({ ...all, Connector: SentinelConnector as never }) : new HookedRedis(all);
   onTestFinished(() => client.disconnect());
   expect(client.options.Connector, 'the hook adopts the client').toBeDefined();
   return client.on('error', ignore);
 }
 
 function nodeRedis(mode: Mode, options: object): Promise<Sentinel> {
-  const client = creators(redis as never)[mode]({ name, sentinelRootNodes: [sentinel], ...options });
+  const client = creators(redis)[mode]({ name, sentinelRootNodes: [sentinel], ...options });
   onTestFinished(() => client.destroy().catch(ignore));
   return client.on('error', ignore).connect() as Promise<Sentinel>;
 }

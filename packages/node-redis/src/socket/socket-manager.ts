@@ -15,7 +15,7 @@ import {
   type Client,
   type Library,
 } from '../library.ts';
-import type { ClientConfig, ReconnectStrategy } from '../options.ts';
+import { streamTimeouts, type ClientConfig, type ReconnectStrategy } from '../options.ts';
 import { ownEvents } from '../own-events.ts';
 import { SocketBridge } from './bridge.ts';
 import { ClientLink, linkOf } from './client-link.ts';
@@ -171,16 +171,6 @@ export class SocketManager {
     return address ?? current?.topology.master ?? { host: `sentinel:${name}` };
   }
 
-  /**
-   * How long commands in the stream wait for a master. node-redis stops a command's timer when it writes the
-   * command to the socket, so from then on the stream must enforce the timeout.
-   */
-  get #masterTimeoutMs(): number | undefined {
-    const { stream, commandOptions } = this.#config;
-    const { timeout } = { timeout: defaultCommandTimeoutMs(this.#context.library), ...commandOptions };
-    return stream.masterTimeoutMs ?? (timeout || undefined);
-  }
-
   #open(socket: Socket): void {
     const previous = this.#nextLink?.lastStream;
     if (this.#isPool) this.#nextLink = undefined;
@@ -190,7 +180,7 @@ export class SocketManager {
     const stream = createFailoverStream(lease.acquire(socket), {
       ...this.#config.stream,
       previous,
-      masterTimeoutMs: this.#masterTimeoutMs,
+      ...streamTimeouts(this.#config, defaultCommandTimeoutMs(library)),
       ...this.#credentialOptions(() => bridge),
       waiting: () => listenerOf(bridge)?.queued,
     });
