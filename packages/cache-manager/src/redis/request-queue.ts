@@ -1,5 +1,6 @@
 import { isSwitchmasterError } from '@switchmaster/core';
 import type { Connection } from './client.ts';
+import { ConnectionState, type ConnectionStateListener } from './connection-state.ts';
 import { HeldWrites } from './held-writes.ts';
 import {
   isSingle,
@@ -14,11 +15,7 @@ import { isFromWorkingMaster, isServerError } from './server-errors.ts';
 import { SwapRemoveSet } from './swap-remove-set.ts';
 import { WaitClock } from './wait-clock.ts';
 
-export interface RequestQueueListener {
-  /** The client connected or reconnected. */
-  ready(): void;
-  /** The client lost its connection, or has moved to another master without losing it. */
-  lost(cause: 'disconnected' | 'moved'): void;
+export interface RequestQueueListener extends ConnectionStateListener {
   /** A reply arrived after its request had timed out. */
   late(): void;
 }
@@ -35,6 +32,7 @@ interface ConnectionLoad {
 export class RequestQueue {
   readonly #listener: RequestQueueListener;
   readonly connection: Promise<Connection>;
+  readonly #state: ConnectionState;
   readonly #clock: WaitClock;
   readonly #minTimeoutMs: number;
   readonly #inFlight = new SwapRemoveSet<Request>();
@@ -44,14 +42,8 @@ export class RequestQueue {
   #burst: Burst = { startedAt: 0, since: 0 };
   #lastReplyAt = 0;
   #load: ConnectionLoad = { inFlight: 0 };
-  #current: Connection | undefined;
-  #unlisten: () => void = () => {};
-  #wasReady = false;
-  #hasConnected = false;
   #isHeld = false;
   #resumesAtReply = false;
-  #closed = false;
-  #ready: Deferred = createDeferred();
   #count = 0;
 
   constructor(
@@ -62,13 +54,24 @@ export class RequestQueue {
     this.#listener = listener;
     this.#minTimeoutMs = minTimeoutMs;
     this.#clock = new WaitClock(minTimeoutMs, () => this.#expire());
+    this.#state = new ConnectionState({
+      ready: () => {
+        this.#lastReplyAt = this.#clock.ms;
+        listener.ready();
+        this.#drain();
+      },
+      lost: (cause) => {
+        this.masterChanged();
+        listener.lost(cause);
+      },
+    });
     this.connection = Promise.resolve(source);
-    if ('then' in source) source.then((connection) => this.#use(connection)).catch(() => {});
-    else this.#use(source);
+    if ('then' in source) source.then((connection) => this.#state.attach(connection)).catch(() => {});
+    else this.#state.attach(source);
   }
 
   get hasConnected(): boolean {
-    return this.#hasConnected;
+    return this.#state.hasConnected;
   }
 
   get areWritesHeld(): boolean {
@@ -136,14 +139,13 @@ export class RequestQueue {
   /** Resolves once the client is connected. */
   async ready(): Promise<void> {
     const connection = await this.connection;
-    if (!connection.isReady) await this.#ready.promise;
+    if (!connection.isReady) await this.#state.untilReady();
   }
 
   /** Unsubscribes from the client. Commands in flight still get their replies. */
   close(): void {
-    this.#closed = true;
+    this.#state.close();
     this.#clock.resume();
-    this.#unlisten();
   }
 
   /** Destroys the client, as soon as it exists. */
@@ -178,18 +180,18 @@ export class RequestQueue {
   }
 
   #drain(): void {
-    const connection = this.#current;
-    if (connection?.isReady === true) {
+    const connection = this.#state.usable;
+    if (connection) {
       if (this.#urgent.length > 0) this.#sendQueued(connection, this.#urgent);
       if (this.#waiting.length > 0 && this.#canSend()) this.#sendQueued(connection, this.#waiting);
-    } else if (connection) this.#lost();
+    } else this.#state.lost('disconnected');
     const queued = this.#urgent.length + this.#waiting.length + (this.#heldWrites?.requests.length ?? 0);
     this.#clock.setWaiting(this.#inFlight.items.length + queued > 0);
   }
 
   /** If replies are overdue, a command sent now might get stuck in the client's write buffer. */
   #canSend(): boolean {
-    if (this.#isHeld || this.#current?.isReady !== true) return false;
+    if (this.#isHeld || !this.#state.usable) return false;
     if (this.#load.inFlight === 0) this.#lastReplyAt = this.#clock.ms;
     return !this.hasNoReplyFor(this.#minTimeoutMs);
   }
@@ -237,7 +239,7 @@ export class RequestQueue {
     load.inFlight--;
     if (isSingle(request.command)) this.#recordReply(request.burst, request.command, reply);
     if (request.isSettled) this.#listener.late();
-    else if (load !== this.#load && !this.#closed) {
+    else if (load !== this.#load && !this.#state.isClosed) {
       if (isSingle(request.command) && isWrite(request.command)) request.firstReply ??= reply;
       this.#requeue(request);
     } else this.#finish(request).resolve(isSingle(request.command) ? (request.firstReply ?? reply) : reply);
@@ -253,8 +255,8 @@ export class RequestQueue {
     const isFirstInDoubt = isSwitchmasterError(error) && error.code === 'IN_DOUBT' && !request.wasInDoubt;
     request.wasInDoubt ||= isFirstInDoubt;
     // The command may have run, but cache commands are idempotent, so it is resent while its caller is still waiting.
-    const isDisconnected = !isServerError(error) && this.#current?.isReady !== true;
-    const shouldResend = (isDisconnected || isFirstInDoubt) && !this.#closed;
+    const isDisconnected = !isServerError(error) && !this.#state.usable;
+    const shouldResend = (isDisconnected || isFirstInDoubt) && !this.#state.isClosed;
     if (shouldResend) this.#requeue(request);
     else this.#finish(request).reject(error);
     this.#drain();
@@ -289,50 +291,4 @@ export class RequestQueue {
     for (const request of due) this.#finish(request).reject(timeoutError(request));
     this.#drain();
   }
-
-  #use(connection: Connection): void {
-    if (this.#closed) return;
-    this.#current = connection;
-    this.#unlisten = connection.listen({
-      ready: () => this.#becameReady(),
-      // node-redis emits `reconnecting` for a planned move too, but stays ready.
-      lost: () => this.#lost(connection.isReady ? 'moved' : 'disconnected'),
-    });
-    if (connection.isReady) this.#becameReady();
-    else connection.open();
-  }
-
-  #becameReady(): void {
-    // A client can move to another master without reporting a lost connection.
-    this.#lost('moved');
-    this.#wasReady = true;
-    this.#hasConnected = true;
-    this.#lastReplyAt = this.#clock.ms;
-    this.#ready.resolve();
-    this.#listener.ready();
-    this.#drain();
-  }
-
-  /** Can be called twice, because a request may notice the lost connection before the client emits its event. */
-  #lost(cause: 'disconnected' | 'moved' = 'disconnected'): void {
-    // Before the first connection, commands wait instead of opening the breaker.
-    if (!this.#wasReady) return;
-    this.#wasReady = false;
-    this.masterChanged();
-    this.#ready = createDeferred();
-    this.#listener.lost(cause);
-  }
-}
-
-interface Deferred {
-  readonly promise: Promise<void>;
-  readonly resolve: () => void;
-}
-
-function createDeferred(): Deferred {
-  let resolve = (): void => {};
-  const promise = new Promise<void>((settle) => {
-    resolve = settle;
-  });
-  return { promise, resolve };
 }

@@ -1,0 +1,72 @@
+import type { Connection } from './client.ts';
+
+export interface ConnectionStateListener {
+  /** The client connected or reconnected. */
+  ready(): void;
+  /** The client lost its connection, or has moved to another master without losing it. */
+  lost(cause: 'disconnected' | 'moved'): void;
+}
+
+/** Turns a client's events into calls of `ready()` and `lost()` that strictly alternate. */
+export class ConnectionState {
+  readonly #listener: ConnectionStateListener;
+  readonly #waiters: (() => void)[] = [];
+  #connection: Connection | undefined;
+  #phase: 'starting' | 'ready' | 'lost' = 'starting';
+  #unlisten: () => void = () => {};
+  #isClosed = false;
+
+  constructor(listener: ConnectionStateListener) {
+    this.#listener = listener;
+  }
+
+  /** The connection, if it can take commands now. */
+  get usable(): Connection | undefined {
+    return this.#connection?.isReady ? this.#connection : undefined;
+  }
+
+  get hasConnected(): boolean {
+    return this.#phase !== 'starting';
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  attach(connection: Connection): void {
+    if (this.#isClosed) return;
+    this.#connection = connection;
+    this.#unlisten = connection.listen({
+      ready: () => this.#becameReady(),
+      // node-redis emits `reconnecting` for a planned move too, but stays ready.
+      lost: () => this.lost(connection.isReady ? 'moved' : 'disconnected'),
+    });
+    if (connection.isReady) this.#becameReady();
+    else connection.open();
+  }
+
+  async untilReady(): Promise<void> {
+    if (this.#phase !== 'ready') await new Promise<void>((resolve) => this.#waiters.push(resolve));
+  }
+
+  /** Can be called twice, because a request may notice the lost connection before the client emits its event. */
+  lost(cause: 'disconnected' | 'moved'): void {
+    // Before the first connection, commands wait instead of opening the breaker.
+    if (this.#phase !== 'ready') return;
+    this.#phase = 'lost';
+    this.#listener.lost(cause);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#unlisten();
+  }
+
+  #becameReady(): void {
+    // A client can move to another master without reporting a lost connection.
+    this.lost('moved');
+    this.#phase = 'ready';
+    for (const resolve of this.#waiters.splice(0)) resolve();
+    this.#listener.ready();
+  }
+}
