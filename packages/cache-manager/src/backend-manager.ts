@@ -7,6 +7,9 @@ import type { ParsedStoreOptions } from './options.ts';
 /** A late backend closes after an interval of this length without a new operation. */
 const idleMs = 1000;
 
+/** Longer than a client's reconnect timer, which can outlive the client. */
+const readRetryMs = 3000;
+
 /** Owns a store's backend, and replaces it if an operation arrives after it has closed. */
 export class BackendManager {
   /** The backend that served the store until `disconnect()`. */
@@ -17,6 +20,7 @@ export class BackendManager {
   #closing: Promise<void> | undefined;
   #idleTimer: NodeJS.Timeout | undefined;
   #wasUsed = false;
+  #readRetryAt = 0;
 
   constructor(options: ParsedStoreOptions, listener: BackendListener) {
     this.#options = options;
@@ -32,6 +36,13 @@ export class BackendManager {
     return this.#latest;
   }
 
+  /** Like {@link use}, but leaves the process time to exit after a late backend has failed to connect. */
+  useForRead(): Backend {
+    return this.#latest.connection.isClosed && performance.now() < this.#readRetryAt
+      ? this.#latest
+      : this.use();
+  }
+
   /** Keeps the process alive until a late backend is next checked for being idle. */
   keepAlive(): void {
     this.#idleTimer?.ref();
@@ -44,24 +55,22 @@ export class BackendManager {
   }
 
   #reopen(): void {
-    // After a failure, the process must not exit before the journal has been replayed or reported.
-    const listener: BackendListener = {
-      ...this.#listener,
-      state: () => this.keepAlive(),
-      error: (error) => {
-        this.keepAlive();
-        this.#listener.error(error);
-      },
-    };
-    this.#latest = new Backend({ ...this.#options, memory: undefined }, listener, this.#latest);
     this.#closing = undefined;
+    this.#readRetryAt = 0;
     this.#idleTimer = setInterval(() => this.#closeIfIdle(), idleMs).unref();
+    // The process must not exit before the journal has been replayed or reported.
+    const listener = { ...this.#listener, pending: () => this.keepAlive() };
+    this.#latest = new Backend({ ...this.#options, memory: undefined }, listener, this.#latest);
   }
 
   #closeIfIdle(): void {
-    const { journal, connection } = this.#latest;
-    if (!this.#wasUsed && connection.isIdle) void this.close();
-    else if (journal.size === 0 && connection.isAvailable) this.#idleTimer?.unref();
+    const { isIdle, isAvailable, hasPendingInvalidations, queue } = this.#latest.connection;
+    const isFailing = !isAvailable && queue.hasNoReplyFor(this.#options.readTimeoutMs);
+    // The store's own client keeps the process alive while it reconnects, so reads that fail do not keep it open.
+    const isOnlyReconnecting = !this.#options.client && isFailing && !hasPendingInvalidations;
+    if (isIdle && isOnlyReconnecting) this.#readRetryAt = performance.now() + readRetryMs;
+    if (isIdle && (!this.#wasUsed || isOnlyReconnecting)) void this.close();
+    else if (!this.#latest.checkPending()) this.#idleTimer?.unref();
     this.#wasUsed = false;
   }
 }

@@ -1,4 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createResolver, isResolver, type Resolver, SwitchmasterError } from '@switchmaster/core';
+import { diagnose } from '@switchmaster/core/internal';
 import type { Breaker } from './breaker/breaker.ts';
 import { ProtectedConnection } from './breaker/protected-connection.ts';
 import type { EntriesOptions } from './entries/common.ts';
@@ -19,9 +21,14 @@ const lateConnectMs = 2000;
 /** How long `getClient()` waits for the client to connect. */
 const getClientTimeoutMs = 5000;
 
+/** How long cache-manager 5 waits at startup for servers that neither reply nor refuse the connection. */
+const startupMs = 1000;
+const startupPollMs = 10;
+
 export interface BackendListener {
   state(state: Breaker['state']): void;
   error(error: SwitchmasterError): void;
+  pending?(): void;
   throwsOnErrors(): boolean;
 }
 
@@ -77,6 +84,7 @@ export class Backend {
           listener.state(state);
         },
         error: (error) => this.#errors.report(error),
+        pending: () => listener.pending?.(),
         closed: () => this.#release(),
       },
     );
@@ -90,6 +98,21 @@ export class Backend {
     this.writer = new EntryWriter(this.entries);
   }
 
+  /** Whether an invalidation is pending and can still reach Redis. Reports those that cannot. */
+  checkPending(): boolean {
+    const { hasPendingInvalidations, isAvailable } = this.connection;
+    if (!hasPendingInvalidations) return false;
+    if (isAvailable || this.resolver?.topology.phase !== 'closed') return true;
+    this.#errors.reportAbandonedDeletes();
+    return false;
+  }
+
+  /** Waits for the first connection attempt of the store's own client. Returns `undefined` if there is nothing to wait for. */
+  untilStarted(): Promise<void> | undefined {
+    if (this.#options.client || this.connection.queue.hasConnected) return undefined;
+    return this.#awaitFirstAttempt().catch(() => {});
+  }
+
   /** Resolves with the client once it is connected, because the store's own client has no offline queue. */
   async connectedClient(): Promise<CacheClient> {
     const { queue } = this.connection;
@@ -100,6 +123,16 @@ export class Backend {
       if (!connection.isReady) throw this.#errors.explain(asStoreError(error, 'getClient()'));
     }
     return connection.client;
+  }
+
+  /** Counts polls instead of elapsed time, because a starting application often stalls the event loop. */
+  async #awaitFirstAttempt(): Promise<void> {
+    const { queue } = this.connection;
+    await queue.connection;
+    for (let waitedMs = 0; waitedMs < startupMs; waitedMs += startupPollMs) {
+      if (queue.hasConnected || hasDiscoveryFailed(this.resolver as Resolver)) return;
+      await sleep(startupPollMs);
+    }
   }
 
   async #createClient(isLate: boolean): Promise<Connection> {
@@ -121,6 +154,14 @@ export class Backend {
     if (!client) this.connection.queue.destroy();
     if (resolver !== this.resolver) await this.resolver?.close();
   }
+}
+
+function hasDiscoveryFailed(resolver: Resolver): boolean {
+  const code = diagnose(resolver)?.code;
+  // The resolver also reports these two codes while it waits for its first replies.
+  if (code === 'SENTINELS_UNREACHABLE')
+    return resolver.topology.sentinels.every(({ state }) => state === 'lost');
+  return code !== undefined && code !== 'TIMED_OUT';
 }
 
 function resolverClosedError(): SwitchmasterError {

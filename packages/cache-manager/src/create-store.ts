@@ -8,6 +8,8 @@ import type { StoreOptions } from './options.ts';
  * `store` is a `SwitchmasterStore`, whichever Keyv version the application uses. Every operation has a timeout, so reads
  * miss during an outage instead of hanging. For cache-manager 5, use `createLegacyStore()`.
  *
+ * Keyv declares `store` as `any`. For type checks, write `const store: SwitchmasterStore = keyv.store`.
+ *
  * @throws SwitchmasterError `INVALID_OPTION` if an option is invalid.
  *
  * @example

@@ -2,7 +2,7 @@ import type { Keyv } from 'keyv';
 import { createKeyv } from './create-keyv.ts';
 import type { StoreOptions } from './options.ts';
 import type { CacheClient } from './redis/client.ts';
-import { untilClientLoaded, type SwitchmasterStore } from './store.ts';
+import { firstBackends, type SwitchmasterStore } from './store.ts';
 
 /** The options of cache-manager 5 and of Nest 10's `CacheModule` that the store uses. Its own options take precedence. */
 export interface LegacyStoreConfig {
@@ -22,7 +22,7 @@ export interface LegacyStore {
   readonly getClient: () => Promise<CacheClient>;
   /**
    * The store factory that `caching()` and `CacheModule` call with their options. It opens no further connection. They await
-   * its result, which waits until `client` is set.
+   * its result, which waits until the store's own client has connected or failed to, but for at most a second.
    */
   readonly create: (config?: LegacyStoreConfig) => LegacyStore;
   readonly get: <T>(key: string) => Promise<T | undefined>;
@@ -98,7 +98,8 @@ export function legacyStoreOf(keyv: Keyv, defaultTtl?: number): LegacyStore {
 
 /** Services read `store.client` in their constructors. The result is usable at once, and is also a promise for the host to await. */
 function awaitingClient(store: LegacyStore): LegacyStore {
-  if (store.client) return store;
-  const loaded: object = untilClientLoaded(store.adapter).then(() => store);
+  const started = firstBackends.get(store.adapter)?.untilStarted();
+  if (!started) return store;
+  const loaded: object = started.then(() => store);
   return Object.defineProperties(loaded, Object.getOwnPropertyDescriptors(store)) as LegacyStore;
 }

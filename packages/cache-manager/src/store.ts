@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { validate } from '@switchmaster/core/internal';
 import { BackendManager } from './backend-manager.ts';
+import type { Backend } from './backend.ts';
 import type { Breaker } from './breaker/breaker.ts';
 import type { CacheClient } from './redis/client.ts';
 import { listEntries, listKeys } from './entries/listing.ts';
@@ -14,12 +15,8 @@ import { StoreEmitter, type StoreEvents } from './store-events.ts';
 import type { StoreEntry, StoreStats } from './store-types.ts';
 import { untilAborted } from './until-aborted.ts';
 
-const clientLoads = new WeakMap<SwitchmasterStore, Promise<unknown>>();
-
-/** Resolves once the client library has loaded or failed to load. It does not wait for a connection. */
-export async function untilClientLoaded(store: SwitchmasterStore): Promise<void> {
-  await clientLoads.get(store)?.catch(() => {});
-}
+/** Gives the cache-manager 5 store access to the backend, without a public member. */
+export const firstBackends: WeakMap<SwitchmasterStore, Backend> = new WeakMap();
 
 /**
  * The storage adapter behind `createStore()`. It works with Keyv 5 and 6. Cache operations never hang. Unless
@@ -50,7 +47,7 @@ export class SwitchmasterStore {
       error: (error) => this.#emitter.emit('error', error),
       throwsOnErrors: () => errorSettings.throwOnErrors,
     });
-    clientLoads.set(this, this.#backends.first.connection.queue.connection);
+    firstBackends.set(this, this.#backends.first);
   }
 
   /** The current namespace. Keyv sets it; `undefined` restores the namespace from the options. */
@@ -207,12 +204,12 @@ export class SwitchmasterStore {
    * database with `SCAN`. If Redis fails, the list is incomplete and an `error` event is emitted.
    */
   async keys(pattern: string = '*'): Promise<string[]> {
-    return await listKeys(this.#backends.use(), this.#prefix, pattern);
+    return await listKeys(this.#backends.useForRead(), this.#prefix, pattern);
   }
 
   /** Iterates over the entries of a namespace. If it may have skipped any, it ends with an `error` event. */
   async *iterator(namespace: string = this.namespace): AsyncGenerator<[string, string], void> {
-    yield* listEntries(() => this.#backends.use(), this.#keySpace.prefixOf(namespace));
+    yield* listEntries(() => this.#backends.useForRead(), this.#keySpace.prefixOf(namespace));
   }
 
   /**
@@ -241,7 +238,7 @@ export class SwitchmasterStore {
   }
 
   get #reader(): EntryReader {
-    return this.#backends.use().reader;
+    return this.#backends.useForRead().reader;
   }
 
   get #writer(): EntryWriter {

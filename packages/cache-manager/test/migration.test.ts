@@ -135,10 +135,11 @@ it('getClient() resolves with a connected client, also after disconnect()', asyn
   expect(await ping()).toBe('PONG');
 });
 
-it("cache-manager 5 has store.client once it has awaited the store's factory", async () => {
+it("cache-manager 5 has a connected store.client once it has awaited the store's factory", async () => {
   const legacy = autoDisconnect(createLegacyStore(master.options()));
   const { store } = await caching(legacy.create);
   const { client } = store;
+  expect(await (client as NodeRedisClient).sendCommand(['PING'])).toBe('PONG');
   expect(client).toBe(await legacy.getClient());
   await store.mset([
     ['a', 1],

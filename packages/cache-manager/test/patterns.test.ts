@@ -1,9 +1,10 @@
 import { createResolver } from '@switchmaster/core';
 import { eventually, until } from '@switchmaster/testing';
-import { expect, it, onTestFinished } from 'vitest';
+import { Redis } from 'ioredis';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { seededRandom } from '../../testing/src/random.ts';
 import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
-import { compileGlob } from '../src/layout/glob.ts';
+import * as globs from '../src/layout/glob.ts';
 import { autoDisconnect, SingleMaster } from './single-master.ts';
 
 const master = new SingleMaster();
@@ -45,6 +46,37 @@ it('keeps 1,000 pending patterns, refuses another, and deletes them in one scan'
   expect(await master.node.command('INFO', 'commandstats')).toMatch(/cmdstat_scan:calls=[12],/);
 });
 
+it('yields to the event loop while it compares keys with patterns, and still hides the stale ones', async () => {
+  const keys = Array.from({ length: 120 }, (_, id) => `user:${id}`);
+  const store = await open(keys, { resolver: undefined, client: autoDisconnect(new Redis(master.url)) });
+  const expected = keys.map((_, id) => (id < 100 ? undefined : 'old'));
+  // Each comparison of a key seems to take a millisecond.
+  let [clock, comparisons, longestRun] = [performance.now(), 0, 0];
+  const now = vi.spyOn(performance, 'now').mockImplementation(() => clock);
+  const { compileGlob: compile } = globs;
+  const slowGlob = vi.spyOn(globs, 'compileGlob').mockImplementation((glob) => {
+    const matches = compile(glob);
+    return (key) => {
+      clock++;
+      if (comparisons++ === 0) setImmediate(() => (comparisons = 0));
+      longestRun = Math.max(longestRun, comparisons);
+      return matches(key);
+    };
+  });
+  onTestFinished(() => [now, slowGlob].forEach((spy) => spy.mockRestore()));
+  await master.denying(['unlink'], async () => {
+    await Promise.all(keys.slice(0, 100).map((_, id) => store.deleteByPattern(`*:${id}`)));
+    expect(await store.getMany(keys)).toEqual(expected);
+    expect(await Promise.all(keys.map((key) => store.get(key)))).toEqual(expected);
+    expect(await store.hasMany(keys)).toEqual(expected.map(Boolean));
+    expect((await store.keys()).toSorted()).toEqual(keys.slice(100));
+  });
+  while (store.stats.journal > 0) await master.keys();
+  expect(await master.keys()).toEqual(keys.slice(100).map((key) => `cache::${key}`));
+  expect(longestRun).toBeGreaterThan(0);
+  expect(longestRun).toBeLessThan(50);
+});
+
 it('repeats the deletes that a restart of the master has lost, and no others', async () => {
   const resolver = createResolver({ name: master.cluster.name, sentinels: master.cluster.sentinels });
   onTestFinished(() => resolver.close());
@@ -77,6 +109,6 @@ it.each([String.raw`ab*?[[]]^-\/`, 'aä€**??[]^\\\n'])(
     await master.node.command('MSET', ...Array.from({ length: 200 }, () => [random(3), '1']).flat());
     const keys = await master.keys();
     for (const glob of Array.from({ length: 1000 }, () => random(6)))
-      expect([glob, keys.filter(compileGlob(glob))]).toEqual([glob, await master.keys(glob)]);
+      expect([glob, keys.filter(globs.compileGlob(glob))]).toEqual([glob, await master.keys(glob)]);
   },
 );

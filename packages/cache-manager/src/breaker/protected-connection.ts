@@ -29,6 +29,8 @@ export interface ProtectedConnectionListener {
   state(state: Breaker['state']): void;
   /** Called for each failure while the breaker is closed. */
   error(error: SwitchmasterError): void;
+  /** An invalidation has failed, or a failover may have lost one. */
+  pending(): void;
   /** The last command has ended, so the client is no longer needed. */
   closed(): Promise<void>;
 }
@@ -107,6 +109,10 @@ export class ProtectedConnection {
     return this.#pending.isIdle;
   }
 
+  get hasPendingInvalidations(): boolean {
+    return this.#options.journal.size > 0 || this.#lossDetector.hasUncheckedDeletes;
+  }
+
   /** Whether {@link close} was called. */
   get isDisconnected(): boolean {
     return this.#phase !== 'running';
@@ -123,9 +129,13 @@ export class ProtectedConnection {
   }
 
   /** Like `request().then(use)`, but allocates one promise fewer. */
-  requestFor<T>(command: readonly string[], timeoutMs: number, use: (reply: unknown) => T): Promise<T> {
+  requestFor<T>(
+    command: readonly string[],
+    timeoutMs: number,
+    use: (reply: unknown) => T | Promise<T>,
+  ): Promise<T> {
     const pending = this.#pending.begin();
-    const finish = (reply: unknown): T => {
+    const finish = (reply: unknown): T | Promise<T> => {
       pending.end();
       return use(reply);
     };
@@ -177,6 +187,7 @@ export class ProtectedConnection {
    * Redis stores late.
    */
   async flush(): Promise<void> {
+    if (this.hasPendingInvalidations) this.#listener.pending();
     if (this.#isFlushing || !this.#isWritable) return;
     this.#isFlushing = true;
     await new Promise((resolve) => setImmediate(resolve));
@@ -208,7 +219,7 @@ export class ProtectedConnection {
     const started = this.#pending;
     const later = (this.#pending = new PendingOperations());
     await started.untilIdle();
-    if (this.#options.journal.size > 0 || this.#lossDetector.hasUncheckedDeletes) await this.#replayNow();
+    if (this.hasPendingInvalidations) await this.#replayNow();
     if (later.wasUsed) {
       setImmediate(() => void this.close());
       return;
@@ -304,6 +315,7 @@ export class ProtectedConnection {
     clearTimeout(this.#timer);
     const breaker = this.#breaker;
     if (this.isClosed) return;
+    if (this.hasPendingInvalidations) this.#listener.pending();
     if (breaker.state === 'open' && breaker.retryAt < Infinity) {
       const delayMs = Math.max(1, Math.ceil(breaker.retryAt - performance.now()));
       this.#timer = setTimeout(() => this.#tick(), delayMs).unref();

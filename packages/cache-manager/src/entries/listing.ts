@@ -15,8 +15,10 @@ export async function listKeys({ entries }: Source, prefix: string, glob: string
   const { connection, errors, journal } = entries;
   const keys = new Set<string>();
   const collect = async (): Promise<void> => {
-    for await (const names of scan({ prefix, glob }, () => scanOptionsOf(entries)))
-      for (const name of names) if (!journal.isInvalid(name)) keys.add(name.slice(prefix.length));
+    for await (const names of scan({ prefix, glob }, () => scanOptionsOf(entries))) {
+      const areInvalid = await Promise.all(names.map(async (name) => await journal.isInvalid(name)));
+      for (const [at, name] of names.entries()) if (!areInvalid[at]) keys.add(name.slice(prefix.length));
+    }
   };
   try {
     await connection.track(() => restartIfInterrupted(collect));

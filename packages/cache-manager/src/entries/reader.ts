@@ -1,4 +1,5 @@
 import { Failure } from '../breaker/failure.ts';
+import type { MatchResult } from '../journal/matching.ts';
 import type { Memory, PendingRead } from '../memory.ts';
 import { lengthOf } from '../redis/request.ts';
 import { maxKeysPerCommand } from '../redis/scan.ts';
@@ -14,6 +15,12 @@ const maxReplyLength = 2 * 1024 * 1024;
 
 /** A value, `undefined` for an absent key, or the reason why the key could not be read. */
 type ReadResult = string | undefined | Failure;
+
+interface Read {
+  readonly name: string;
+  /** The journal's result at the start. The read is sent without waiting for it, so that no later write overtakes it. */
+  readonly wasInvalid: MatchResult;
+}
 
 /**
  * Reads entries from the in-memory cache and Redis, except those that the journal has invalidated. `read()` avoids
@@ -31,10 +38,15 @@ export class EntryReader {
   read(name: string): Promise<string | undefined> {
     const { connection, journal, layout, memory, readTimeoutMs } = this.#options;
     const cached = this.#fromMemory(name);
-    if (cached !== undefined || journal.isInvalid(name)) return Promise.resolve(this.#serve(name, cached));
+    const wasInvalid = cached === undefined && journal.isInvalid(name);
+    if (cached !== undefined || wasInvalid === true) return Promise.resolve(this.#serve(name, cached));
     const pendingRead = memory?.beginRead(name);
-    const serve = (text: unknown): string | undefined =>
-      this.#serve(name, this.#acceptReply(name, text, pendingRead));
+    const serve = (text: unknown): Promise<string | undefined> | string | undefined => {
+      const result = this.#checkReply({ name, wasInvalid }, text, pendingRead);
+      return result instanceof Promise
+        ? result.then((one) => this.#serve(name, one))
+        : this.#serve(name, result);
+    };
     if (!layout.values) return connection.requestFor(['GET', name], readTimeoutMs, serve);
     const reply = connection.request(['GET', name], readTimeoutMs);
     return connection.track(() => reply.then((stored) => this.#unpack(name, stored)).then(serve));
@@ -47,44 +59,52 @@ export class EntryReader {
   ): Promise<(string | undefined)[]> {
     const { connection, journal } = this.#options;
     const found: ReadResult[] = names.map((name) => this.#fromMemory(name));
-    const missing: number[] = [];
+    const missing: (Read & { readonly at: number })[] = [];
     for (const [at, name] of names.entries()) {
-      if (found[at] === undefined && !journal.isInvalid(name)) missing.push(at);
+      if (found[at] !== undefined) continue;
+      const wasInvalid = journal.isInvalid(name);
+      if (wasInvalid !== true) missing.push({ name, wasInvalid, at });
     }
-    const values = await connection.track(() => this.#readAll(missing.map((at) => names[at] ?? '')));
-    for (const [i, at] of missing.entries()) found[at] = values[i];
+    const values = await connection.track(() => this.#readAll(missing));
+    for (const [i, { at }] of missing.entries()) found[at] = values[i];
     return names.map((name, at) => this.#serve(name, found[at], onFailure));
   }
 
   async exists(name: string): Promise<boolean> {
     const { connection, errors, journal, readTimeoutMs } = this.#options;
-    if (journal.isInvalid(name)) return false;
-    if (this.#isInMemory(name)) return true;
+    const wasInvalid = journal.isInvalid(name);
+    if (wasInvalid === true || this.#isInMemory(name)) return !(await wasInvalid);
     const reply = await connection.request(['EXISTS', name], readTimeoutMs);
+    const isInvalid = journal.isInvalid(name);
+    if (await wasInvalid) return false;
     errors.throwIfEnabled(reply);
-    return reply instanceof Failure ? this.#isInMemory(name) : Number(reply) > 0 && !journal.isInvalid(name);
+    return reply instanceof Failure ? this.#isInMemory(name) : Number(reply) > 0 && !(await isInvalid);
   }
 
   /** Takes at most two round trips. The values of the first determine the batch size of the second. */
-  async #readAll(names: readonly string[]): Promise<ReadResult[]> {
-    if (names.length === 0) return [];
-    const first = await this.#readBatch(names.slice(0, maxSingleGets));
+  async #readAll(reads: readonly Read[]): Promise<ReadResult[]> {
+    if (reads.length === 0) return [];
+    const first = await this.#readBatch(reads.slice(0, maxSingleGets));
     const fitting = Math.ceil((maxReplyLength * first.length) / Math.max(1, lengthOf(first)));
     const size = Math.min(fitting, maxKeysPerCommand);
     return [
       ...first,
-      ...(await inBatches(names.slice(maxSingleGets), size, (batch) => this.#readBatch(batch))),
+      ...(await inBatches(reads.slice(maxSingleGets), size, (batch) => this.#readBatch(batch))),
     ];
   }
 
-  async #readBatch(names: readonly string[]): Promise<ReadResult[]> {
+  async #readBatch(reads: readonly Read[]): Promise<ReadResult[]> {
     const { layout, memory } = this.#options;
+    const names = reads.map(({ name }) => name);
     const pendingReads = names.map((name) => memory?.beginRead(name));
     let replies = await this.#fetch(names);
     if (layout.values) {
       replies = await Promise.all(replies.map((reply, at) => this.#unpack(names[at] ?? '', reply)));
     }
-    return names.map((name, at) => this.#acceptReply(name, replies[at], pendingReads[at]));
+    const results = reads.map((read, at) => this.#checkReply(read, replies[at], pendingReads[at]));
+    const values: ReadResult[] = [];
+    for (const result of results) values.push(result instanceof Promise ? await result : result);
+    return values;
   }
 
   async #fetch(names: readonly string[]): Promise<readonly unknown[]> {
@@ -116,11 +136,23 @@ export class EntryReader {
   }
 
   /** Returns the value in a reply, or `undefined` if the journal has invalidated the key. */
-  #acceptReply(name: string, reply: unknown, pendingRead: PendingRead | undefined): ReadResult {
-    const { journal, memory } = this.#options;
-    const value = asString(reply);
+  #checkReply(
+    { name, wasInvalid }: Read,
+    reply: unknown,
+    pendingRead?: PendingRead,
+  ): ReadResult | Promise<ReadResult> {
     // A delete of this key may have failed while the read was in flight.
-    const isValid = !(reply instanceof Failure) && !journal.isInvalid(name);
+    const isInvalid = reply instanceof Failure || this.#options.journal.isInvalid(name);
+    if (wasInvalid === false && typeof isInvalid === 'boolean')
+      return this.#acceptReply(reply, !isInvalid, pendingRead);
+    return Promise.all([wasInvalid, isInvalid]).then(([before, after]) =>
+      this.#acceptReply(before ? undefined : reply, !before && !after, pendingRead),
+    );
+  }
+
+  #acceptReply(reply: unknown, isValid: boolean, pendingRead: PendingRead | undefined): ReadResult {
+    const { memory } = this.#options;
+    const value = asString(reply);
     if (pendingRead && isValid) memory?.completeRead(pendingRead, value, performance.now());
     else if (pendingRead) memory?.cancelRead(pendingRead);
     if (reply instanceof Failure) return reply;

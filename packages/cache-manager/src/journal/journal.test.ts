@@ -14,21 +14,25 @@ function prefixes(journal: Journal): string[] {
 }
 
 describe('Journal', () => {
-  it('invalidates a key until its failed delete has been replayed', () => {
+  it('invalidates a key until its failed delete has been replayed', async () => {
     const journal = new Journal(settings);
     journal.invalidate('n::a', 'n::');
-    expect([journal.isInvalid('n::a'), journal.isInvalid('n::b'), journal.size]).toEqual([true, false, 1]);
+    expect([await journal.isInvalid('n::a'), await journal.isInvalid('n::b'), journal.size]).toEqual([
+      true,
+      false,
+      1,
+    ]);
     const keys = journal.take(10);
-    expect([keys, journal.isInvalid('n::a'), journal.hasKeys]).toEqual([['n::a'], true, false]);
+    expect([keys, await journal.isInvalid('n::a'), journal.hasKeys]).toEqual([['n::a'], true, false]);
     journal.settle(keys, 'done', 0);
-    expect([journal.isInvalid('n::a'), journal.size]).toEqual([false, 0]);
+    expect([await journal.isInvalid('n::a'), journal.size]).toEqual([false, 0]);
   });
 
-  it('keeps a key whose replay failed', () => {
+  it('keeps a key whose replay failed', async () => {
     const journal = new Journal(settings);
     journal.invalidate('n::a', 'n::');
     journal.settle(journal.take(10), 'failed', 0);
-    expect([journal.isInvalid('n::a'), journal.hasKeys]).toEqual([true, true]);
+    expect([await journal.isInvalid('n::a'), journal.hasKeys]).toEqual([true, true]);
   });
 
   it('discards keys that the server refuses to delete', () => {
@@ -47,14 +51,14 @@ describe('Journal', () => {
     expect(journal.size).toBe(0);
   });
 
-  it('keeps a failure if the successful operation started before it', () => {
+  it('keeps a failure if the successful operation started before it', async () => {
     const journal = new Journal(settings);
     const { mark } = journal;
     journal.invalidate('n::a', 'n::');
     journal.clearFailed({ prefix: 'm::' });
     journal.written('n::a', mark);
     journal.cleared({ prefix: 'm::' }, 0, mark);
-    expect([journal.isInvalid('n::a'), journal.isInvalid('m::a')]).toEqual([true, true]);
+    expect([await journal.isInvalid('n::a'), await journal.isInvalid('m::a')]).toEqual([true, true]);
   });
 
   it('repeats the recent deletes that are not proven, including rewritten keys', () => {
@@ -77,11 +81,11 @@ describe('Journal', () => {
     expect(replay(journal)).toEqual(['n::a']);
   });
 
-  it('never matches the state of a tag with its filter', () => {
+  it('never matches the state of a tag with its filter', async () => {
     const journal = new Journal(settings);
     const counter = 'n::--cacheable--tags--:default:tag:a';
     for (const key of [counter, 'n::a', 'n::b', 'n::c']) journal.invalidate(key, 'n::');
-    expect([journal.isInvalid(counter), journal.isInvalid('n::a')]).toEqual([false, true]);
+    expect([await journal.isInvalid(counter), await journal.isInvalid('n::a')]).toEqual([false, true]);
   });
 
   it.each([
@@ -104,45 +108,55 @@ describe('Journal', () => {
     expect(replay(journal)).toEqual(['n::a']);
   });
 
-  it('repeats a clear, and invalidates its namespace until then', () => {
+  it('repeats a clear, and invalidates its namespace until then', async () => {
     const journal = new Journal(settings);
     journal.cleared({ prefix: 'n::' }, 0, 0);
     journal.requeueRecentDeletes(0, 0);
-    expect([prefixes(journal), journal.isInvalid('n::a'), journal.isInvalid('nn::a')]).toEqual([
+    expect([prefixes(journal), await journal.isInvalid('n::a'), await journal.isInvalid('nn::a')]).toEqual([
       ['n::'],
       true,
       false,
     ]);
     journal.cleared({ prefix: 'n::' }, 1, journal.mark);
-    expect(journal.isInvalid('n::a')).toBe(false);
+    expect(await journal.isInvalid('n::a')).toBe(false);
   });
 
-  it('keeps every stale key invalid beyond maxKeys, and hardly any other', () => {
+  it('keeps every stale key invalid beyond maxKeys, and hardly any other', async () => {
     const journal = new Journal({ ...settings, maxKeys: 10_000 });
     const ids = Array.from({ length: 100_000 }, (_, id) => id);
     for (const id of ids) journal.invalidate(`n::user:${2 * id}`, 'n::');
     expect(journal.size).toBeLessThanOrEqual(10_001);
-    expect(ids.every((id) => journal.isInvalid(`n::user:${2 * id}`))).toBe(true);
-    expect(ids.filter((id) => journal.isInvalid(`n::user:${2 * id + 1}`)).length).toBeLessThan(50);
+    const countInvalid = async (offset: number): Promise<number> => {
+      let count = 0;
+      for (const id of ids) if (await journal.isInvalid(`n::user:${2 * id + offset}`)) count++;
+      return count;
+    };
+    expect(await countInvalid(0)).toBe(ids.length);
+    expect(await countInvalid(1)).toBeLessThan(50);
   });
 
-  it('repeats only the filtered keys of a scan after a lossy failover, merged with newer ones', () => {
+  it('repeats only the filtered keys of a scan after a lossy failover, merged with newer ones', async () => {
     const journal = new Journal(settings);
     for (const key of 'abcd') journal.invalidate(`n::${key}`, 'n::');
     for (const range of journal.ranges()) journal.cleared(range, 0, journal.mark);
     expect(journal.size).toBe(0);
     for (const key of 'efgh') journal.invalidate(`n::${key}`, 'n::');
     journal.requeueRecentDeletes(0, 0);
-    expect(['n::a', 'n::e', 'n::z'].map((key) => journal.isInvalid(key))).toEqual([true, true, false]);
+    expect(
+      await Promise.all(['n::a', 'n::e', 'n::z'].map(async (key) => await journal.isInvalid(key))),
+    ).toEqual([true, true, false]);
   });
 
-  it.each(['before', 'after'])('a failed clear() %s an overflow invalidates the whole namespace', (when) => {
-    const journal = new Journal(settings);
-    if (when === 'before') journal.clearFailed({ prefix: 'n::' });
-    for (const key of 'abcd') journal.invalidate(`n::${key}`, 'n::');
-    if (when === 'after') journal.clearFailed({ prefix: 'n::' });
-    expect(journal.isInvalid('n::z')).toBe(true);
-  });
+  it.each(['before', 'after'])(
+    'a failed clear() %s an overflow invalidates the whole namespace',
+    async (when) => {
+      const journal = new Journal(settings);
+      if (when === 'before') journal.clearFailed({ prefix: 'n::' });
+      for (const key of 'abcd') journal.invalidate(`n::${key}`, 'n::');
+      if (when === 'after') journal.clearFailed({ prefix: 'n::' });
+      expect(await journal.isInvalid('n::z')).toBe(true);
+    },
+  );
 
   it('repeats the delete of a rewritten key if a lossy failover follows a lossless one', () => {
     const journal = new Journal(settings);

@@ -1,4 +1,5 @@
 import { KeyFilter } from './key-filter.ts';
+import { matchesAny, type Matcher, type MatchResult } from './matching.ts';
 import { RecentDeletes, type Delete } from './recent-deletes.ts';
 import { idOf, matcherOf, rangeOf, type StaleRange } from './stale-range.ts';
 
@@ -12,7 +13,7 @@ export interface JournalSettings {
 }
 
 interface PendingRange extends StaleRange {
-  readonly includes: (key: string) => boolean;
+  readonly includes: Matcher;
   /** The sequence number of its failure. */
   readonly failure: number;
 }
@@ -34,6 +35,8 @@ export class Journal {
   readonly #recentClears: RecentDeletes;
   /** Separate from `#recentClears`, so that many patterns cannot evict a `clear()`. */
   readonly #recentPatterns: RecentDeletes;
+  /** Those of `#ranges`. The array is replaced instead of changed, because a deferred search may still use it. */
+  #matchers: readonly Matcher[] | undefined;
   #recentFilters: (StaleRange & Delete)[] = [];
   #lastDelete: Delete = { at: -Infinity, number: 0 };
   #onDelete: () => void = () => {};
@@ -82,12 +85,12 @@ export class Journal {
     return at >= lastReplyAt - this.#settings.windowMs;
   }
 
-  /** Whether the value of `key` in Redis may be stale. */
-  isInvalid(key: string): boolean {
+  /** Whether the value of `key` in Redis may be stale at the time of the call. */
+  isInvalid(key: string): MatchResult {
     if (this.size === 0) return false;
     if (this.#keys.has(key) || this.#replaying.has(key)) return true;
-    for (const range of this.#ranges.values()) if (range.includes(key)) return true;
-    return false;
+    this.#matchers ??= Array.from(this.#ranges.values(), (range) => range.includes);
+    return matchesAny(this.#matchers, key);
   }
 
   /** Records a failed write or delete of `key`, which begins with `prefix`. */
@@ -128,6 +131,7 @@ export class Journal {
     const { prefix, filter } = range;
     const id = idOf(range);
     if ((this.#ranges.get(id)?.failure ?? 0) <= mark) this.#ranges.delete(id);
+    this.#matchers = undefined;
     const entry = this.#nextDelete(now);
     if (!filter) return (id === idOf({ prefix }) ? this.#recentClears : this.#recentPatterns).add(id, entry);
     this.#recentFilters = this.#recentFilters.filter((scan) => this.isRecent(scan, now));
@@ -208,5 +212,6 @@ export class Journal {
     if (filter && merged !== filter) merged?.addAll(filter);
     const range = { prefix, glob, filter: merged };
     this.#ranges.set(id, { ...range, includes: matcherOf(range), failure: ++this.#failures });
+    this.#matchers = undefined;
   }
 }

@@ -23,5 +23,5 @@ it('a replay ends although further writes fail during each round trip', async ()
     onRejected() {},
   });
   expect([await replayer.replay(), requests, replayer.count]).toEqual(['done', 3, 1200]);
-  expect(journal.isInvalid('n::later:1')).toBe(true);
+  expect(await journal.isInvalid('n::later:1')).toBe(true);
 });

@@ -9,15 +9,21 @@ const classMemberSyntax = /\\(.)|(.)-(.)|./gs;
 
 /** Returns a function that tests a key against a Redis glob pattern. */
 export function compileGlob(glob: string): (key: string) => boolean {
-  const tokens = [...bytesOf(glob).matchAll(tokenSyntax)].map(parseToken);
+  // Parsed on first use, because a failover can add 1,000 patterns at once.
+  let tokens: readonly Token[] | undefined;
   const [literalStart = ''] = glob.split(/[\\*?[]/, 1);
-  return (key) => key.startsWith(literalStart) && matches(tokens, bytesOf(key));
+  return (key) => {
+    if (!key.startsWith(literalStart)) return false;
+    tokens ??= [...bytesOf(glob).matchAll(tokenSyntax)].map(parseToken);
+    return matches(tokens, bytesOf(key));
+  };
 }
 
 function parseToken([text, negation, members]: RegExpMatchArray): Token {
   if (text === '*') return '*';
   if (text === '?') return () => true;
-  if (members === undefined) return (byte) => byte === text.at(-1);
+  const literal = text.at(-1);
+  if (members === undefined) return (byte) => byte === literal;
   const ranges = [...members.matchAll(classMemberSyntax)].map(([member, escaped, from, to]) =>
     [from ?? escaped ?? member, to ?? escaped ?? member].toSorted(),
   );

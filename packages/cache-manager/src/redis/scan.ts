@@ -1,4 +1,5 @@
 import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
+import { matchesAny } from '../journal/matching.ts';
 import { matcherOf, type StaleRange } from '../journal/stale-range.ts';
 import { patternOf } from '../layout/keys.ts';
 import type { Layout } from '../layout/layout.ts';
@@ -78,7 +79,8 @@ async function deleteWithin(
   const matchers = ranges.map(matcherOf);
   const glob = ranges.length === 1 ? ranges[0]?.glob : undefined;
   for await (const page of scan({ prefix, glob }, () => options)) {
-    const keys = page.filter((key) => matchers.some((matches) => matches(key)));
+    const keys: string[] = [];
+    for (const key of page) if (await matchesAny(matchers, key)) keys.push(key);
     if (keys.length > 0) await options.queue.request(['UNLINK', ...keys], options.timeoutMs);
   }
 }
