@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+import { inspect } from 'node:util';
 import type { Credentials, Resolver, ServerOptions } from '@switchmaster/core';
 
 /**
@@ -27,6 +29,12 @@ export interface ClientDriver<Client extends object = object> {
   close(client: Client): Promise<void>;
   /** Closes the client immediately, whatever its state. It must not keep the process alive afterwards. */
   destroy(client: Client): Promise<void> | void;
+}
+
+/** Nest 10 merges modules whose options serialize alike, and cannot see the options in a driver's closures. */
+export function fingerprintOf(...options: object[]): { readonly fingerprint: string } {
+  const text = inspect(options, { depth: 4, sorted: true });
+  return { fingerprint: createHash('sha256').update(text).digest('hex') };
 }
 
 const methods = ['create', 'connect', 'onError', 'close', 'destroy'] as const;

@@ -96,7 +96,7 @@ export class SwitchmasterModule {
     return {
       module: SwitchmasterModule,
       imports: [SwitchmasterCoreModule],
-      // Nest 10 merges modules whose metadata looks the same, and cannot see the options inside a driver.
+      // Nest 10 merges modules whose metadata looks the same, but each call must get its own clients.
       providers: [...providers, { provide: 'switchmaster:feature', useValue: ++features }],
       exports: providers.map(({ provide }) => provide),
     };

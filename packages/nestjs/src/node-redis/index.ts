@@ -2,7 +2,7 @@ import type { ServerOptions } from '@switchmaster/core';
 import { providerCredentials } from '@switchmaster/core/adapter';
 import { createClient, createClientPool, type FollowingOptions } from '@switchmaster/node-redis';
 import type { RedisClientOptions, RedisClientPoolType, RedisClientType, RedisPoolOptions } from 'redis';
-import type { ClientDriver } from '../client-driver.ts';
+import { fingerprintOf, type ClientDriver } from '../client-driver.ts';
 
 /**
  * The `client` option for node-redis (the `redis` package). It accepts all node-redis options except those that select
@@ -14,6 +14,7 @@ import type { ClientDriver } from '../client-driver.ts';
 export function nodeRedis(options: FollowingOptions<RedisClientOptions> = {}): ClientDriver<RedisClientType> {
   return {
     library: 'node-redis',
+    ...fingerprintOf(options),
     nodeOptions: nodeOptionsOf(options),
     create: (resolver) => createClient(resolver, options),
     credentialsOf: (client) => client.options,
@@ -41,6 +42,7 @@ export function nodeRedisPool(
 ): ClientDriver<RedisClientPoolType> {
   return {
     library: 'node-redis',
+    ...fingerprintOf(options, poolOptions),
     nodeOptions: nodeOptionsOf(options),
     create: (resolver) => createClientPool(resolver, options, poolOptions),
     connect: async (pool) => void (await pool.connect()),
