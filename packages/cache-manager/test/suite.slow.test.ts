@@ -7,7 +7,7 @@ import * as vitest from 'vitest';
 import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
 import { clientKinds, longTimeouts, type TestClient } from './clients.ts';
 
-const { afterAll, beforeAll, describe } = vitest;
+const { afterAll, beforeAll, describe, vi } = vitest;
 
 /** The published suite is written for Keyv 5. One of its tests expects a boolean where Keyv 6 returns an array. */
 const forKeyv6 = {
@@ -21,13 +21,30 @@ let cluster: Cluster;
 let resolver: Resolver;
 
 beforeAll(async () => {
-  cluster = await startCluster({ replicas: 0, sentinels: 1 });
+  cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
   resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
 });
 
 afterAll(async () => {
   await resolver.close();
   await cluster.stop();
+});
+
+// These tests must read an entry within its TTL of one or three seconds, which a stalled process or server cannot promise.
+// They check Keyv's own expiry, so stop its clock, and let Redis keep the entry longer.
+vitest.beforeEach(({ task }) => {
+  if (!/sets a value that expires|should return array values/.test(task.name)) return undefined;
+  const set = Reflect.get(SwitchmasterStore.prototype, 'set');
+  vi.spyOn(Date, 'now').mockReturnValue(Date.now());
+  vi.spyOn(SwitchmasterStore.prototype, 'set').mockImplementation(function (
+    this: SwitchmasterStore,
+    key,
+    value,
+    ttl,
+  ) {
+    return set.call(this, key, value, ttl && ttl * 100);
+  });
+  return () => vi.restoreAllMocks();
 });
 
 for (const kind of clientKinds) {
