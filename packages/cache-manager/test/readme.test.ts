@@ -6,7 +6,8 @@ import { parseExamples, runExample, type Example } from '@switchmaster/test-supp
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 
-const examples = parseExamples(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
+const pages = ['../README.md', '../../../docs/cache.md'].map((page) => new URL(page, import.meta.url));
+const examples = (await Promise.all(pages.map((page) => readFile(page, 'utf8')))).flatMap(parseExamples);
 
 type Request = IncomingMessage & { session: { visits?: number } };
 type Middleware = (request: IncomingMessage, response: ServerResponse, next: () => void) => void;
