@@ -45,7 +45,7 @@ export async function expectPods(): Promise<void> {
 function scriptOf(name: Container | 'master', ports: Ports): string {
   return extract('docs/kubernetes/redis.yaml', new RegExp(`${name}\\.sh: \\|\\n((?: {4}.*\\n)+)`))
     .replaceAll(/^ {4}/gm, '')
-    .replaceAll(/redis-0\.redis|(?<=-h )sentinel/g, '127.77.0.1')
+    .replaceAll(/redis-(\d)\.redis|(?<=-h )sentinel/g, (_, pod: string = '0') => `127.77.${pod}.1`)
     .replaceAll('.redis', '.1')
     .replaceAll(/\b2?6379\b/g, (port) => String(port === '6379' ? ports.redis : ports.sentinel))
     .replaceAll('/data', '.')

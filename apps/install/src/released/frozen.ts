@@ -7,7 +7,7 @@ import type { Checks } from '../checks.ts';
 import { root } from '../docs.ts';
 import { expectExamples } from '../expect.ts';
 import { TempProject } from '../temp-project.ts';
-import { installTarballs } from './peers.ts';
+import { installTarballs, runProgram } from './peers.ts';
 
 const frozen = join(root, 'apps/install/released');
 
@@ -44,6 +44,8 @@ export async function checkFrozen(checks: Checks): Promise<void> {
   }
   for (const file of readdirSync(join(frozen, 'programs')).filter((name) => name !== 'support.mjs'))
     await check(`programs: ${file}`, () => project.shell(`node programs/${file}`));
+  // The ends of the peer range cover only Nest 10 and 12.
+  await check('Nest 11', () => runProgram(project, 'nest-modules.mjs'));
 }
 
 function readReleases(): Release[] {

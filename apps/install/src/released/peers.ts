@@ -24,7 +24,7 @@ export async function installTarballs(project: TempProject): Promise<void> {
   await project.shell(`npm install --legacy-peer-deps "$SWITCHMASTER"/tarballs/{${files.join(',')}}`);
 }
 
-/** Runs every library through connect, failover and close, at one end of its peer range. */
+/** Runs every library through connect, failover and close, and the cache through its contract, at one end of its peer range. */
 export async function expectPeers(end: 'lowest' | 'newest'): Promise<void> {
   const ranges = manifests
     .flatMap(({ peerDependencies = {} }) => Object.entries(peerDependencies))
@@ -32,10 +32,16 @@ export async function expectPeers(end: 'lowest' | 'newest'): Promise<void> {
   const peers: string[] = [];
   for (const [name, range] of new Map(ranges))
     peers.push(`${name}@${end === 'lowest' ? await lowestOf(name, range) : range}`);
+  peers.push(`@nestjs/cache-manager@${end === 'lowest' ? 2 : 12}`);
   await using project = await TempProject.create([...peers, 'reflect-metadata@0.1', 'rxjs@7']);
   await installTarballs(project);
-  const program = readFileSync(join(root, 'apps/install/programs/peers.mjs'), 'utf8');
-  expectLine(await project.runFile('peers.mjs', program), 'all closed');
+  expectLine(await runProgram(project, 'peers.mjs'), 'all closed');
+  await runProgram(project, 'cache-contract.mjs');
+  await runProgram(project, 'nest-modules.mjs');
+}
+
+export async function runProgram(project: TempProject, name: string): Promise<string> {
+  return await project.runFile(name, readFileSync(join(root, 'apps/install/programs', name), 'utf8'));
 }
 
 /** The lowest published version in a range. The range's own lower bound need not exist. */
