@@ -123,6 +123,11 @@ export class RequestQueue {
     this.#clock.pause(maxMs);
   }
 
+  /** From now on, timeouts do not count the time in which `condition` holds. */
+  suspendTimeoutsWhile(condition: () => boolean): void {
+    this.#clock.isStopped = condition;
+  }
+
   /** Takes effect at the next reply, because the client may still be settling its commands with the old master. */
   resumeTimeouts(): void {
     this.#resumesAtReply = true;

@@ -5,6 +5,8 @@ const maxTickMs = 25;
  * event-loop stall counts as one tick and causes no timeouts.
  */
 export class WaitClock {
+  /** Ticks do not count while this returns `true`. */
+  isStopped: (() => boolean) | undefined;
   readonly #tickMs: number;
   readonly #onTick: () => void;
   #timer: NodeJS.Timeout | undefined;
@@ -47,7 +49,7 @@ export class WaitClock {
       this.#timer = undefined;
       return;
     }
-    if (this.#pause) return;
+    if (this.#pause || this.isStopped?.()) return;
     this.#ms += this.#tickMs;
     // Node.js runs timers before it polls sockets, so let it read pending replies first.
     setImmediate(this.#onTick);

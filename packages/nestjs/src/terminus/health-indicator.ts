@@ -2,7 +2,7 @@ import { Inject, Injectable, Optional } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import * as terminus from '@nestjs/terminus';
 import type { TopologySnapshot } from '@switchmaster/core';
-import { diagnose } from '@switchmaster/core/internal';
+import { diagnose, remainingPublishDelayMs } from '@switchmaster/core/internal';
 import { withTimeout } from '../timeout.ts';
 import { SwitchmasterService } from '../switchmaster.service.ts';
 import type { RedisReference } from '../tokens.ts';
@@ -81,7 +81,12 @@ export class SwitchmasterHealthIndicator {
       const failure = client
         ? await ping(client, options.timeoutMs ?? 1000)
         : unverifiedError(resolver.topology);
-      return evaluateHealth(resolver.topology, failure, diagnose(resolver)?.message);
+      return evaluateHealth(
+        resolver.topology,
+        failure,
+        diagnose(resolver)?.message,
+        remainingPublishDelayMs(resolver) > 0,
+      );
     } catch (error) {
       return { state: 'down', data: { message: asError(error).message } };
     }

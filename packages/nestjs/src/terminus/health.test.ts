@@ -87,3 +87,8 @@ test('reports the master and the number of connected sentinels', () => {
     sentinels: '1 of 2',
   });
 });
+
+test('just after a planned move, a PING that times out is degraded, and a reply is up', () => {
+  const states = [timeout, pong].map((ping) => evaluateHealth(healthy, ping, undefined, true).state);
+  expect(states).toEqual(['degraded', 'up']);
+});

@@ -20,11 +20,13 @@ export interface HealthData {
  * Derives the health of a connection from its topology and the error of a `PING`, if any.
  *
  * @param noMasterReason The resolver's explanation, used while no master is known.
+ * @param hasJustMoved Whether the `PING` may be waiting behind a message, after a planned failover.
  */
 export function evaluateHealth(
   topology: TopologySnapshot,
   failure: Error | undefined,
   noMasterReason = 'no master is known yet',
+  hasJustMoved = false,
 ): Health {
   const { master, phase, sentinels } = topology;
   const connected = sentinels.filter(({ state }) => state === 'connected').length;
@@ -35,7 +37,7 @@ export function evaluateHealth(
   };
   const problems = problemsOf(topology, connected, noMasterReason);
   if (failure) {
-    const state = isFailover(topology) ? 'degraded' : 'down';
+    const state = isFailover(topology) || hasJustMoved ? 'degraded' : 'down';
     return { state, data: { ...data, message: [failure.message, ...problems].join('; ') } };
   }
   if (problems.length === 0) return { state: 'up', data };
