@@ -16,7 +16,7 @@ const maxUptimeSeconds = 60;
  * of clients that stay connected until its demotion. Being behind is not enough, because Sentinel's hello messages raise
  * the offset too. So the master must also lack data, or have no writes to lose.
  *
- * @param unsavedAt A position at which the master, before its restart, had a write that was in no snapshot.
+ * @param unsavedAt A snapshot that precedes this position lacks a write that was observed before the restart.
  */
 export function mayReplaceMaster(
   master: InfoFields,

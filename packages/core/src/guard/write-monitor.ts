@@ -6,7 +6,7 @@ const polling = { rate: 'idle', info: 'offsets', idleMs: 1000 } as const;
 
 /** Polls a master's change counter. After a restart, nothing else shows that existing keys had been modified. */
 export class WriteMonitor {
-  /** The last position at which the master had a new write that was in no snapshot. */
+  /** A snapshot that precedes this position lacks a write. */
   unsavedAt: ReplicationPosition | undefined;
   #last: Replication = {};
   readonly #monitor: NodeMonitor;
@@ -21,9 +21,18 @@ export class WriteMonitor {
 
   #record({ role }: PollResult): void {
     if (role.kind !== 'master') return;
-    const { history, changes = 0 } = role;
-    const hasChanged = history?.id === this.#last.history?.id && changes !== this.#last.changes;
-    if (hasChanged && changes > 0) this.unsavedAt = history;
+    this.unsavedAt = writeBetween(this.#last, role) ?? this.unsavedAt;
     this.#last = role;
   }
 }
+
+/** If two polls show a new write, returns a position that every snapshot with that write has reached. */
+export function writeBetween(last: Replication, next: Replication): ReplicationPosition | undefined {
+  if (!last.history || last.history.id !== next.history?.id || !next.changes) return undefined;
+  if (savedAt(next) !== savedAt(last)) return next.history;
+  // A BGSAVE in progress may have the write, so it is only certain to follow the last poll.
+  return next.changes === last.changes ? undefined : { ...last.history, offset: last.history.offset + 1 };
+}
+
+/** Leaves out the number of snapshots, which already rises when one starts. */
+const savedAt = ({ snapshot }: Replication): string | undefined => snapshot?.split(' ')[0];
