@@ -9,6 +9,7 @@
 name: switchmaster
 
 # Sentinel saves each node's role in redis.conf. A --replicaof flag would reset the role at every start.
+# Only the role is kept: the entrypoint loads the image's modules, and Redis exits if the file lists them too.
 # appendonly, repl-diskless-sync-delay and repl-backlog-size belong together: see production.md#persistence.
 # There is no restart policy, so that a crashed master stays down until the failover is over.
 x-node: &node
@@ -18,8 +19,9 @@ x-node: &node
     - sh
     - -c
     - |
-      test -f redis.conf || echo "$$INITIAL_CONFIG" > redis.conf
-      exec redis-server redis.conf --port $$PORT --bind 0.0.0.0 --protected-mode no \
+      test -f redis.conf && ROLE=$$(grep ^replicaof redis.conf)
+      echo "$$ROLE" > redis.conf
+      exec docker-entrypoint.sh redis-server redis.conf --port $$PORT --bind 0.0.0.0 --protected-mode no \
         --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb
 
 x-sentinel: &sentinel
@@ -53,10 +55,10 @@ services:
     environment: { PORT: 6381 }
   redis-2:
     <<: *node
-    environment: { PORT: 6382, INITIAL_CONFIG: replicaof 127.0.0.1 6381 }
+    environment: { PORT: 6382, ROLE: replicaof 127.0.0.1 6381 }
   redis-3:
     <<: *node
-    environment: { PORT: 6383, INITIAL_CONFIG: replicaof 127.0.0.1 6381 }
+    environment: { PORT: 6383, ROLE: replicaof 127.0.0.1 6381 }
 
   sentinel-1:
     <<: *sentinel

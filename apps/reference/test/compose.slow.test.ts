@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
+import { appendFile, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,6 +29,10 @@ test.skipIf(!compose)('Docker Compose accepts the file', () => {
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
 });
 
+test("the nodes start through the image's entrypoint, which loads the modules and drops root", () => {
+  expect(text).toContain('exec docker-entrypoint.sh redis-server redis.conf');
+});
+
 test('the servers of the Compose file run the first example of the README, fail over, and keep their roles in a restart', async () => {
   const documented = ['6381', '6382', '6383', '26379', '26380', '26381'];
   const ports = await freePorts(documented.length);
@@ -36,6 +40,7 @@ test('the servers of the Compose file run the first example of the README, fail 
   const local = text
     .replaceAll(/\b(638[1-3]|26379|2638[01])\b/g, (port) => String(ports[documented.indexOf(port)]))
     .replaceAll('0.0.0.0', '127.0.0.1')
+    .replaceAll('docker-entrypoint.sh ', '')
     .replaceAll('redis-server', serverBinary())
     .replaceAll('$$', '$');
   const { services } = parse(local, { merge: true }) as { services: Record<string, Service> };
@@ -69,6 +74,8 @@ test('the servers of the Compose file run the first example of the README, fail 
   expect(await promoted.command('SET', 'key', 'value')).toBe('OK');
 
   await Promise.all(stops.map((stop) => stop()));
+  // In the image, CONFIG REWRITE adds modules that cannot be loaded a second time.
+  for (const [name] of servers) await appendFile(join(folder, name, 'redis.conf'), 'loadmodule bundled.so\n');
   await up();
   using restarted = await eventually(() => connectRedis({ host: '127.0.0.1', port }));
   expect(await restarted.command('ROLE')).toContain('master');
