@@ -58,6 +58,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
   ],
   ['a backlog without maxmemory', withBacklog(0, 20), []],
   ['a backlog that fits', withBacklog(256, 190), []],
+  ['a backlog that fits a small limit', withBacklog(128, 20), []],
   ['a backlog that does not fit', withBacklog(256, 200), ['warning backlog-size']],
   ['a backlog in a full cache', withBacklog(256, 200, 'allkeys-lru'), []],
   ['a backlog that takes most of a cache', withBacklog(80, 20, 'allkeys-lru'), ['warning backlog-size']],

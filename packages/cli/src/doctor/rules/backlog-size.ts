@@ -11,7 +11,7 @@ export const backlogSize: Rule = {
       severity: 'warning',
       what: `repl-backlog-size takes ${sizes} at ${list(addressesOf(group))}.`,
       why: 'The backlog counts towards maxmemory. As it fills, the master evicts keys or rejects writes (OOM), even if the data does not grow.',
-      todo: 'Lower repl-backlog-size to at most a quarter of maxmemory, or raise maxmemory. The data and the backlog must fit together.',
+      todo: 'Lower repl-backlog-size to less than half of maxmemory, or raise maxmemory. The data and the backlog must fit together.',
       about: addressesOf(group),
     }));
   },
@@ -26,5 +26,5 @@ const describeSizes = (node: NodeSnapshot): string =>
 function isTooLarge(node: NodeSnapshot): boolean {
   const free = limitOf(node) - usedMemory(node) + Number(node.info.get('mem_replication_backlog') ?? 0);
   const causesOom = !canEvict(node) && free > 0 && backlogOf(node) > free;
-  return causesOom || backlogOf(node) > limitOf(node) / 4;
+  return causesOom || backlogOf(node) > limitOf(node) / 2;
 }
