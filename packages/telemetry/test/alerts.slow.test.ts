@@ -108,6 +108,26 @@ describe.runIf(hasPromtool).each([15, 60])('at a scrape interval of %i s', (ever
   }
 });
 
+test.runIf(hasPromtool)('the dashboard does not show an unknown loss as 0', () => {
+  const dashboard = readFileSync(new URL('../dashboards/grafana.json', import.meta.url), 'utf8');
+  const query = JSON.parse(/(?<="expr": )".*lost_bytes.*"/.exec(dashboard)?.[0] ?? '') as string;
+  const losses = { none: [0, 0], unknown: [NaN, 0], known: [NaN, 0, 40, 40] };
+  const input_series = Object.entries(losses).flatMap(([name, values]) =>
+    values.map((value, i) => ({
+      series: `switchmaster_lost_bytes{master_name="${name}",instance="${i}"}`,
+      values: `${value}`,
+    })),
+  );
+  const check = {
+    expr: `(${query.replaceAll('$master_name', '.+')}) >= 0`,
+    exp_samples: [
+      { labels: '{master_name="none"}', value: 0 },
+      { labels: '{master_name="known"}', value: 40 },
+    ],
+  };
+  expect(runPromtool({ interval: '15s', input_series, promql_expr_test: [check] })).toContain('SUCCESS');
+});
+
 function mapSteps(instance: Instance, map: (steps: Steps) => Steps): Instance {
   return Object.fromEntries(Object.entries(instance).map(([name, steps]) => [name, map(steps)]));
 }
