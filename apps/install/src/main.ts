@@ -70,6 +70,19 @@ await check('the Containerfiles and the sidecar', async () => {
 });
 await pods;
 
+for (const { adapter, library, code } of unmodifiedApps) {
+  await check(`a mounted preload hook for ${adapter}`, async () => {
+    await using host = await TempProject.create();
+    await using image = await TempProject.create([library]);
+    const recipe = (part: RegExp): string => extract('docs/clients.md', part).replace('ioredis', adapter);
+    await host.shell(`${recipe(/^npm install .*/m)}\nmv hook mounted`);
+    await image.write('app.js', withClusterAddresses(code));
+    const variable = recipe(/NODE_OPTIONS=".*"/).replace('/opt/hook', join(host.path, 'mounted'));
+    const output = await image.shell(`npm install\n${variable} node app.js`);
+    for (const text of ["follows the master 'mymaster'", 'PONG']) expectLine(output, text);
+  });
+}
+
 for (const install of ['npm install', 'pnpm add']) {
   for (const { adapter, library, code } of unmodifiedApps) {
     await check(`${install}: the preload hook for ${adapter}`, async () => {
