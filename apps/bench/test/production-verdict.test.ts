@@ -6,7 +6,7 @@ import { resultOf } from '../src/benchmark/results.ts';
 import { clientSpec } from '../src/clients/index.ts';
 import type { ProcessOutcome } from '../src/production/application-process.ts';
 import type { ClientOutcome } from '../src/production/application.ts';
-import { lossAlerts } from '../src/production/events.ts';
+import { lossAlerts, proxyEvent } from '../src/production/events.ts';
 import { formatComparison } from '../src/production/format.ts';
 import { type FaultKind, planRound } from '../src/production/plan.ts';
 import { buildRelease, current } from '../src/production/release.ts';
@@ -49,6 +49,20 @@ test.each([
     violationsOf({ ...round(kind, app({ lost }, reported)), round: planRound(kind, number) });
   expect(judge(limit)).toEqual([]);
   expect(judge(limit + 1).join()).toMatch(/lost writes/);
+});
+
+test.each([
+  ['another process', app(), 0],
+  ['its own client', app({ lost: 1 }), 1],
+  ['a silent proxy', app({ client: 'switchmaster-proxy', lost: 1 }, reported), 1],
+  [
+    'the proxy',
+    app({ client: 'switchmaster-proxy', lost: 1 }, { events: [proxyEvent('{"type":"loss"}')] }),
+    0,
+  ],
+])('after an abandoned promotion, judges the loss of %s', (_, process, violations) => {
+  const result = round('frozen-leader', process, app({ lost: 99 }, { release: 'old' }));
+  expect(violationsOf({ ...result, hasNewMaster: false })).toHaveLength(violations);
 });
 
 test("the comparison lists node-redis' timeouts separately", () => {

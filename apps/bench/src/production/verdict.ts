@@ -60,9 +60,15 @@ export function regressionsOf(results: readonly RoundResult[], release: string):
 }
 
 /** A process that ran before the fault must report the loss of any client's writes. A new one must report its own. */
-export function hasUnreportedLoss(process: ProcessOutcome, { processes }: RoundResult): boolean {
-  const hasLoss = totalOf(process.role === 'running' ? processes : [process], 'lost') > 0;
-  return hasLoss && !Object.values(lossAlerts).some((alert) => alertsOf(process).includes(alert));
+export function hasUnreportedLoss(process: ProcessOutcome, result: RoundResult): boolean {
+  const hasReported = Object.values(lossAlerts).some((alert) => alertsOf(process).includes(alert));
+  if (result.round.kind !== 'frozen-leader' || result.hasNewMaster)
+    return totalOf(process.role === 'running' ? result.processes : [process], 'lost') > 0 && !hasReported;
+  // For a resolver that never moved to the abandoned candidate, the master has not changed. The proxy has its own resolver.
+  const hasProxyReported = process.events.some(({ text }) => /^proxy: type=loss(?! bytes=0)/.test(text));
+  return process.clients.some(
+    ({ client, lost }) => lost > 0 && !(client === 'switchmaster-proxy' ? hasProxyReported : hasReported),
+  );
 }
 
 /** The processes that use this release of switchmaster. */
