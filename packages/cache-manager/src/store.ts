@@ -112,7 +112,7 @@ export class SwitchmasterStore {
    * @throws SwitchmasterError When `signal` times out: the reason why there is no master, or `TIMED_OUT`.
    *
    * @example
-   * await store.ready({ signal: AbortSignal.timeout(5000) });
+   * await store.ready({ signal: AbortSignal.timeout(15_000) });
    */
   async ready({ signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
     await this.#backends.first.resolver?.master({ signal });
