@@ -149,6 +149,7 @@ test('Tab reaches every button', async () => {
 
 test('on a phone nothing is wider than the screen', async () => {
   const { page, errors } = await openPage(browser, example.url, { ...phone, colorScheme: 'light' });
+  await new Dashboard(page).verdict();
   expect(await horizontalOverflow(page)).toBe(0);
   expect(await accessibilityViolations(page)).toEqual([]);
   await screenshot(page, 'phone');
