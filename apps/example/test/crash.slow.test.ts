@@ -51,12 +51,12 @@ test.each(faults)('$fault: the switchmaster lanes continue on a new master', asy
   const { topology } = await page.state();
   expect(topology.master).not.toBe(before.master);
   expect(topology.nodes.find(({ address }) => address === before.master)).toMatchObject(state);
-  const promotedAtMs = await until(() => observer.promotedAt(topology.master ?? '', { afterMs: faultAtMs }));
+  const announcedAtMs = await until(() => observer.firstSwitchMasterAt({ afterMs: faultAtMs }));
   // A reconnect takes several round trips, and each passes through the cluster's proxies in this process.
   const reconnectMs = 1000 + (10 * loopDelay.max) / 1e6;
   const lanes = await switchmasterLanes(page);
   const gapMs = lanes.find(({ name }) => name === 'node-redis')?.sinceFault.longestGapMs ?? Infinity;
-  expect(gapMs).toBeLessThan(promotedAtMs - faultAtMs + reconnectMs);
+  expect(gapMs).toBeLessThan(announcedAtMs - faultAtMs + reconnectMs);
   // These clients reject in-flight commands, and a frozen master leaves all commands in flight.
   const mayFail = new Set(['valkey-glide', 'custom-client']);
   // The sentinels take this long if they need a second attempt.
