@@ -180,6 +180,11 @@ function isStaleFailover(
   if (failover === undefined) return true;
   // With RESP2, events and replies use separate connections and can arrive out of order.
   if (topology.abort?.leader === key && askedAt <= topology.abort.at) return true;
+  // A report consists of several replies, so the event of the promotion can overtake it.
+  const known = topology.failover;
+  const isKnown =
+    known?.leader === key && !known.leaderLost && sameAddress(known.candidate, failover.candidate);
+  if (isKnown && known.stage === 'waiting' && failover.stage === 'promoting') return true;
   if (topology.abandoned && sameAddress(topology.abandoned, failover.candidate)) return true;
   return (
     failover.stage === 'promoted' &&
