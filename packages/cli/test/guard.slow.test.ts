@@ -85,7 +85,7 @@ describe('guard', () => {
       onOutput: (text) => {
         if (text.includes('"type":"switch"') && text.includes('"type":"listening"'))
           killed ??= cluster.kill(old);
-        if (text.includes('"reason":"promotion"'))
+        if (/"reason":"(promotion|announcement)"/.test(text))
           fetched ??= fetchStatus(/"listening".*?"port":(\d+)/.exec(text)?.[1]);
       },
     });
@@ -101,7 +101,8 @@ describe('guard', () => {
       .map((line) => JSON.parse(line) as Record<string, unknown>);
     const ordered = lines.find(({ action }) => action === 'order');
     expect(ordered).toMatchObject({ type: 'guard', name: 'mymaster', master: { port: old.port } });
-    expect(lines).toContainEqual(expect.objectContaining({ type: 'switch', reason: 'promotion' }));
+    // On a busy machine, the outage can last too long for an early move.
+    expect(lines.findLast(({ type }) => type === 'switch')).toMatchObject({ from: { port: old.port } });
   });
 
   test('needs ACL permissions, which doctor --guard checks', async () => {

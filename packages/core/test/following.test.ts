@@ -272,8 +272,7 @@ describe('suspect()', () => {
       ).toBe(true),
     );
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(master));
-    // The fake has no run ID, so it may have restarted.
-    expect(calls).toEqual(['hold failover', 'release confirmed']);
+    expect(calls).toEqual([]);
   });
 
   it('causes a move if the change is confirmed', async () => {
@@ -325,7 +324,8 @@ describe('master monitoring', () => {
     await expect(resolver.master(within(50))).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' });
     master.resume();
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(master));
-    expect(calls).toEqual([]);
+    // The fake has no run ID, so it may have restarted.
+    expect(calls).toEqual(['hold failover', 'release confirmed']);
   });
 
   it('does not treat dropped connections as a fault, even during a role check', async () => {

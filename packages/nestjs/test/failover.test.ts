@@ -102,7 +102,9 @@ describe('every client library', () => {
           // Nest has one logger for all applications of a process.
           const lines = applications.flatMap((one) => one.lines);
           const held = lines.filter((line) =>
-            /^warn mymaster: holding commands for .* because a replica is about to be promoted$/.test(line),
+            /^warn mymaster: holding commands for .* because the sentinels are replacing it, or may be about to$/.test(
+              line,
+            ),
           );
           const moved = lines.filter((line) =>
             /^log mymaster: the master changed from .*: a replica was promoted\. Commands were held for \d+ ms\.$/.test(

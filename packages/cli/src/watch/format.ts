@@ -18,9 +18,9 @@ export function clockTime(at: number): string {
 }
 
 const holdReasons: Readonly<Record<HoldReason, string>> = {
-  failover: 'the leading sentinel is about to promote a replica',
+  failover: 'the sentinels are replacing the master, or may be about to',
   announced: 'the sentinels report a new master that has not confirmed its role yet',
-  'leader-lost': 'the leading sentinel disconnected after the promotion',
+  'leader-lost': 'the sentinels have not confirmed the promotion yet',
   demoted: 'the master has become a replica',
   'few-replicas': 'the master has fewer replicas than min-replicas-to-write',
   minority: 'a majority of the sentinels is unreachable',

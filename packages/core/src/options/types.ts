@@ -63,7 +63,7 @@ export interface ResolverOptions extends Omit<SentinelSetOptions, 'sentinels'> {
    * When clients move during a failover. Default `'promotion'`.
    *
    * - `'promotion'`: as soon as the promoted replica reports the role `master`, about a second before the sentinels
-   *   announce it. A planned failover that the sentinel on the master's host leads waits for the announcement.
+   *   announce it. This puts at most 1.5 s of writes at risk. After a longer outage, clients wait for the announcement.
    * - `'announcement'`: when a sentinel publishes `+switch-master`. This is slower, but unaffected if the leading
    *   sentinel fails during that second.
    */
@@ -122,7 +122,10 @@ export type Deployment = ResolverOptions | WithNodesOrUrl | string;
 
 /** The option `hold`. */
 export interface HoldOptions {
-  /** The longest time that traffic is held for a planned failover, in milliseconds. Default 2000. */
+  /**
+   * The longest time that traffic waits for a promotion, in milliseconds. After the promotion, it waits until the
+   * sentinels decide, and a longer hold emits an `error` event. Default 2000.
+   */
   readonly timeoutMs?: number | undefined;
   /**
    * How long before a planned promotion the hold starts, in milliseconds, so that the last writes reach the replica.

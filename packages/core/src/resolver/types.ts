@@ -60,7 +60,7 @@ export interface Resolver extends AsyncDisposable {
    * `sentinels` lists Redis nodes. When `signal` times out, the error explains why there is no master.
    *
    * @example
-   * const { host, port } = await resolver.master({ signal: AbortSignal.timeout(2000) });
+   * const { host, port } = await resolver.master({ signal: AbortSignal.timeout(15_000) });
    */
   master(options?: MasterOptions): Promise<NodeAddress>;
   /**
@@ -81,7 +81,7 @@ export interface Resolver extends AsyncDisposable {
    * with the credentials in `node`. The caller must close it. Waits and throws like {@link Resolver.master}.
    *
    * @example
-   * const socket = await resolver.connect({ signal: AbortSignal.timeout(2000) });
+   * const socket = await resolver.connect({ signal: AbortSignal.timeout(15_000) });
    * socket.write('PING\r\n');
    */
   connect(options?: ConnectOptions): Promise<Socket>;

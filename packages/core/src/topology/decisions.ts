@@ -31,7 +31,7 @@ import { discountStall, nextHeartbeatAt } from './holds/hold-clock.ts';
 import { nextHoldAt } from './holds/hold-causes.ts';
 import { holdOrRelease } from './holds/holding.ts';
 import { countPromotableReplicas, unusableReadNodes } from './replicas/replicas.ts';
-import type { Change, Provisional, MasterChange, Topology, Observation } from './topology.ts';
+import type { Change, Failover, Provisional, MasterChange, Topology, Observation } from './topology.ts';
 import { pollTargets } from './polling/poll-targets.ts';
 import { phasesAtMove, promotionOf } from './loss/promotion.ts';
 import { record, resumeFailover } from './observations.ts';
@@ -144,7 +144,7 @@ const expireFailover: Rule = (topology, now) => {
   const failover = topology.failover;
   if (failover === undefined || topology.master === undefined) return topology;
   const isOver = leaderReportsNoFailover(topology, failover);
-  const isOverdue = failover.leaderLost && now >= failover.since + announcementTimeoutMs;
+  const isOverdue = failover.leaderLost && now >= announcementDueAt(failover);
   if (
     !(isOver || isOverdue) ||
     !isReportedByMajority(topology, topology.master) ||
@@ -153,6 +153,10 @@ const expireFailover: Rule = (topology, now) => {
     return topology;
   return { ...topology, failover: undefined, cancelReason: 'confirmed' };
 };
+
+function announcementDueAt({ since, promotedAt = since }: Failover): number {
+  return promotedAt + announcementTimeoutMs;
+}
 
 /** A leader selects the candidate within two ticks of winning the election. */
 const selectionTimeoutMs = 1000;
@@ -300,7 +304,7 @@ export function nextTimeout(topology: Topology, now: number): number {
     topology.provisional
       ? provisionalSince(topology, topology.provisional) + announcementTimeoutMs
       : Infinity,
-    topology.failover ? topology.failover.since + announcementTimeoutMs : Infinity,
+    topology.failover ? announcementDueAt(topology.failover) : Infinity,
     topology.failover ? promotionDueAt(topology, topology.failover) : Infinity,
     topology.failover ? candidatePollDueAt(topology, topology.failover) : Infinity,
     topology.failoverStart ? topology.failoverStart.at + selectionTimeoutMs : Infinity,

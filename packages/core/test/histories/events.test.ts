@@ -5,7 +5,7 @@ import type { Change } from '../../src/topology/topology.ts';
 import {
   A,
   B,
-  announcement,
+  announcement as allAnnounce,
   C,
   letter,
   keyOf,
@@ -194,7 +194,7 @@ describe('the phases of a failover', () => {
   });
 
   test('do not include those of an earlier failover', () => {
-    expect(phases([...promoted, announcement, [5000, stage('s2', 'selected', C)]])).toEqual({
+    expect(phases([...promoted, allAnnounce, [5000, stage('s2', 'selected', C)]])).toEqual({
       selectedAt: 5000,
       heldAt: 5000,
     });

@@ -9,6 +9,7 @@ import {
   cases,
   hasReplicas,
   isDown,
+  isRefused,
   promoted,
   refuses,
   settled,
@@ -208,6 +209,11 @@ cases('a replica that is up, but not synchronized', [
     title: 'is awaited for one poll if the last reply had no INFO',
     history: [...waiting, [12, polled(0)], [20, refuses(A)]],
     actions: [...held, '12 release confirmed'],
+  },
+  {
+    title: 'is not awaited for that poll if INFO is denied',
+    history: [...withReplicas, [10, isRefused('node', 'INFO'), hasReplicas(A, 0), refuses(A)]],
+    actions: [start, '10 restricted INFO'],
   },
   {
     title: 'is awaited while it synchronizes',

@@ -108,6 +108,11 @@ cases('an early move', [
     actions: [...held, '5100 move A→B promotion'],
   },
   {
+    title: 'is made if an outdated sentinel reports another node as down',
+    history: [...settled, [100, reports('s3', C, 0, { isMasterDown: true })], ...promotion],
+    actions: [...held, '5100 move A→B promotion'],
+  },
+  {
     title: 'has no limits if holds are disabled',
     settings: { holdTimeoutMs: undefined },
     history: [...settled, [100, isDown(A), markedDown], ...promotion, [9000, tick]],
@@ -143,6 +148,23 @@ cases('an unannounced promotion holds traffic', [
     title: 'until its leader is lost, if the master is down',
     history: [...unannounced, [6000, isDown(A)], [9000, lost('s1')]],
     actions: [...held, '9000 release confirmed'],
+  },
+  {
+    title: 'until its leader is lost, if the candidate is down',
+    history: [...unannounced, [6000, isDown(B)], [9000, lost('s1')]],
+    actions: [...held, '9000 release confirmed'],
+  },
+  {
+    title: 'for 1.5 s after a late promotion whose leader is then lost',
+    history: [
+      ...settled,
+      [5000, stage('s1', 'selected', B)],
+      [6600, stage('s1', 'waiting', B), isMaster(B)],
+      [6650, lost('s1'), isMaster(A)],
+      [8050, isMaster(A)],
+      [9000, tick],
+    ],
+    actions: [...held, '8100 release confirmed'],
   },
   {
     title: 'while no sentinel can say which of the two masters counts',
@@ -185,4 +207,8 @@ test('late replies of the old master are held back for as long as the traffic', 
 test('the candidate is polled at once after a late announcement', () => {
   const { end } = runHistory([...unannounced, [15_000, reports('s2', B, 2)]]);
   expect(pollTargets(end, 15_000)[0]).toMatchObject({ address: B, rate: 'fast' });
+});
+
+test('the hold for a late announcement keeps the phases of its failover', () => {
+  expect(runHistory([...promoted, [9000, tick]]).end.phases).toMatchObject({ heldAt: 100, movedAt: 170 });
 });

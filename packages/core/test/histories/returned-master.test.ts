@@ -15,6 +15,7 @@ import {
   settled,
   stage,
   start,
+  suspect,
   threeSentinels,
   tick,
   type History,
@@ -64,14 +65,29 @@ cases('a master that returns from an outage', [
     actions: ['900 start A', '900 hold failover', '950 release confirmed'],
   },
   {
-    title: 'is held after a hang that a sentinel has noticed too',
-    history: [...outage, [110, disconnected], [3000, runs('first')], [3010, ...allReport]],
+    title: 'is held after a hang that the sentinels have noticed too',
+    history: [
+      ...outage,
+      [110, disconnected, reports('s2', A, 1, { isMasterUnresponsive: true })],
+      [3000, runs('first')],
+      [3010, ...allReport],
+    ],
     actions: [start, '3000 hold failover', '3010 release confirmed'],
   },
   {
     title: 'is not held if only this client had lost its connection',
     history: [...outage, [3000, runs('first')]],
     actions: [start],
+  },
+  {
+    title: 'is not held in that case for one sentinel that is cut off',
+    history: [...outage, [110, disconnected], [3000, runs('first')]],
+    actions: [start],
+  },
+  {
+    title: 'stays held if a client reports a failed connection',
+    history: [...restarted, [3002, suspect(A)], [3010, runs('second')]],
+    actions: held,
   },
   {
     title: 'is not held if no sentinel is reachable',

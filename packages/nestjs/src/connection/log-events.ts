@@ -11,9 +11,9 @@ import {
 import type { RateLimitedLogger } from './rate-limited-logger.ts';
 
 const holdCauses: Readonly<Record<HoldReason, string>> = {
-  failover: 'a replica is about to be promoted',
+  failover: 'the sentinels are replacing it, or may be about to',
   announced: 'the sentinels report a new master that has not confirmed its role yet',
-  'leader-lost': 'the sentinel that leads the failover has disconnected',
+  'leader-lost': 'the sentinels have not confirmed its promotion yet',
   demoted: 'it has become a replica',
   'few-replicas': 'it has fewer replicas than min-replicas-to-write requires',
   minority: 'a majority of the sentinels is unreachable',

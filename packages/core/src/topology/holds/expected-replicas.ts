@@ -1,7 +1,7 @@
 import { addressKey, type NodeAddress } from '../../address.ts';
 import { reportingSentinels } from '../master/consensus.ts';
 import { isReportedDown, replicasOf } from '../replicas/replicas.ts';
-import { isMaster } from '../selectors.ts';
+import { isMaster, lacksNodeInfo } from '../selectors.ts';
 import type { ReplicaShortage, RoleReport, Topology } from '../topology.ts';
 
 /*
@@ -16,7 +16,8 @@ export const fewReplicasMs = 15_000;
 export function isReplicaExpected(topology: Topology, shortage: ReplicaShortage, now: number): boolean {
   if (!isReplicaMissing(topology, shortage)) return false;
   // An unknown number takes one poll to find out.
-  const isSynchronizing = (shortage.connectedReplicas ?? Infinity) > shortage.replicas;
+  const isSynchronizing =
+    !lacksNodeInfo(topology) && (shortage.connectedReplicas ?? Infinity) > shortage.replicas;
   const masterSince = topology.masterSince ?? reportedMasterSince(topology);
   return isSynchronizing || isOldMasterUp(topology) || now < masterSince + fewReplicasMs;
 }

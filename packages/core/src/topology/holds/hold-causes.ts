@@ -79,8 +79,11 @@ function awaitsAnnouncement(topology: Topology, successor: ReportedMaster | unde
   if (successor && isKnownOnlyToLeader(topology, successor)) return true;
   const failover = activeFailover(topology);
   if (failover?.promotedAt === undefined) return false;
-  // If the leader is lost and the master is up, the other sentinels decide; see `expireFailover`.
-  return !failover.leaderLost || topology.verified;
+  // If the leader is lost, the other sentinels decide between two masters; see `expireFailover`.
+  const areBothUp = [topology.master, failover.candidate].every(
+    (node) => node && topology.roles.get(addressKey(node))?.kind === 'master',
+  );
+  return !failover.leaderLost || areBothUp;
 }
 
 /** Whether a majority has replaced our master, so that writes to it would be lost. */

@@ -36,8 +36,8 @@ export function holdOrRelease(topology: Topology, now: number, emit: Emit): Topo
   const held = { ...next, hold: { ...cause, heldSince: hold?.heldSince ?? now, reportAt, awaitsPromotion } };
   if (hold) return held;
   emit({ type: 'hold', reason: reasonOf(cause), master, candidate: topology.failover?.candidate });
-  // Waiting for replicas does not begin a failover.
-  return cause.kind === 'few-replicas'
+  // These holds follow a failover, and do not begin one.
+  return cause.kind === 'few-replicas' || reasonOf(cause) === 'leader-lost'
     ? held
     : { ...held, phases: { ...currentPhases(topology), heldAt: now } };
 }

@@ -4,6 +4,7 @@ import type { Failover, Topology } from '../topology.ts';
 import { reportingSentinels } from './consensus.ts';
 import { earliestMoveAt } from './coordinated-failover.ts';
 import { mayStopWithMaster } from './leader-on-master-host.ts';
+import { reportsOfMaster } from './master-outage.ts';
 
 /*
  * Traffic goes where the sentinels agree. The only exception is the early move, at the promotion. If the leader never
@@ -39,8 +40,8 @@ function revealsRole(topology: Topology, { candidate }: Failover): boolean {
 }
 
 /** The outage has then lasted for `down-after-milliseconds`, even if this resolver has noticed it later. */
-function isMasterReportedDown({ sentinels, wasReportedDown }: Topology): boolean {
-  return wasReportedDown || reportingSentinels(sentinels).some(([, { isMasterDown }]) => isMasterDown);
+function isMasterReportedDown(topology: Topology): boolean {
+  return topology.wasReportedDown || reportsOfMaster(topology).some(([, { isMasterDown }]) => isMasterDown);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { sameAddress, type NodeAddress } from '../../address.ts';
+import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
 import { currentPhases, isMaster } from '../selectors.ts';
 import type { Change, Topology } from '../topology.ts';
 import { reportingSentinels } from './consensus.ts';
@@ -29,17 +29,22 @@ export function recordReturn(topology: Topology, address: NodeAddress, now: numb
 
 /** Clears `returnedAt` once the sentinels have reconnected to the master, or the hold for them has timed out. */
 export function awaitSentinels(topology: Topology, now: number, emit: (change: Change) => void): Topology {
-  const { master, masterInstance, returnedAt, verified, settings } = topology;
+  const { master, masterInstance, returnedAt, settings } = topology;
   if (master === undefined || returnedAt === undefined) return topology;
   const isOverdue = topology.holdCauses.some(({ kind, until }) => kind === 'returned' && until <= now);
-  if (!verified || isOverdue) return { ...topology, returnedAt: undefined };
+  if (isOverdue || topology.roles.get(addressKey(master))?.kind !== 'master')
+    return { ...topology, returnedAt: undefined };
   // If the same process is back, this client may only have lost its own connection, and earlier reports still count.
   const isSameProcess = masterInstance?.runId !== undefined && masterInstance.since < returnedAt;
   const validSince = isSameProcess ? -Infinity : returnedAt;
-  const awaited = reportsOfMaster(topology).filter(
+  const reports = reportsOfMaster(topology);
+  const awaited = reports.filter(
     ([, one]) => one.askedAt < validSince || one.isMasterDown || one.isMasterUnresponsive || one.leading,
   );
-  if (awaited.length === 0 || settings.holdTimeoutMs === undefined)
+  // A hang reaches all sentinels alike. If only a few miss the same process, they are cut off themselves.
+  const areFew =
+    isSameProcess && awaited.length * 2 < reports.length && !awaited.some(([, one]) => one.leading);
+  if (awaited.length === 0 || areFew || settings.holdTimeoutMs === undefined)
     return endOutage({ ...topology, returnedAt: undefined });
   for (const [sentinel, { askedAt }] of awaited)
     if (now === returnedAt || now >= askedAt + maxReportAgeMs) emit({ type: 'ask', sentinel });
@@ -60,7 +65,8 @@ export function endOutage(topology: Topology): Topology {
   return { ...topology, wasReportedDown: false, ...(downAt !== undefined && { phases }) };
 }
 
-function reportsOfMaster(topology: Topology): ReturnType<typeof reportingSentinels> {
+/** A sentinel that has missed a failover reports the state of another node. */
+export function reportsOfMaster(topology: Topology): ReturnType<typeof reportingSentinels> {
   return reportingSentinels(topology.sentinels).filter(
     ([, { master }]) => master && isMaster(topology, master),
   );
