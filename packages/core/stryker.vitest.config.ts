@@ -6,7 +6,7 @@ export default defineConfig({
   test: {
     include: [
       'src/address.test.ts',
-      'src/topology/*.test.ts',
+      'src/topology/**/*.test.ts',
       'src/connection/reply-gate.test.ts',
       'src/event-loop/poll-clock.test.ts',
       'src/resolver/followers.test.ts',

@@ -18,7 +18,7 @@ import { applyDueHolds } from './event-loop/due-holds.ts';
 import { registerDeferredWriter } from './compat/deferred-writers.ts';
 import type { DeferredWriter } from './event-loop/shared-lag.ts';
 import type { Resolver } from './resolver/types.ts';
-import type { HeldCommands } from './topology/reporting/follower.ts';
+import type { HeldCommands } from './topology/state/follower.ts';
 import { MessageCounter as RespMessageCounter } from './wire/resp/message-counter.ts';
 
 /* oxlint-disable typescript/no-deprecated -- The aliases refer to each other. */

@@ -57,7 +57,7 @@ export type {
 export type { GuardEvent, GuardReason } from './topology/reporting/guard-event.ts';
 export type { Replica } from './topology/replies/sentinel-messages.ts';
 export type { Phase, SentinelStatus, TopologySnapshot } from './topology/reporting/snapshot.ts';
-export type { FailoverPhases } from './topology/topology.ts';
+export type { FailoverPhases } from './topology/state/topology.ts';
 
 export { ScanCursors } from './connection/scan-cursors.ts';
 export { createServers, type ServerConnection, type Servers } from './adapter/servers.ts';
@@ -70,7 +70,7 @@ export type {
   HoldReason,
   MoveReason,
   ReleaseReason,
-} from './topology/reporting/follower.ts';
+} from './topology/state/follower.ts';
 export { ReplyError, type Reply } from './wire/resp/reply.ts';
 export { addressOf } from './wire/socket-address.ts';
 

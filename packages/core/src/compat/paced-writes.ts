@@ -1,6 +1,6 @@
 /* oxlint-disable typescript/no-deprecated -- Implements a deprecated export. */
 import { Socket } from 'node:net';
-import type { HeldCommands } from '../topology/reporting/follower.ts';
+import type { HeldCommands } from '../topology/state/follower.ts';
 import { applyDueHolds } from '../event-loop/due-holds.ts';
 import { afterNextPoll } from '../event-loop/event-loop-lag.ts';
 import { DirectWriter } from './direct-writer.ts';

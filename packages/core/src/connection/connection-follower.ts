@@ -3,7 +3,7 @@ import { sameAddress, type NodeAddress } from '../address.ts';
 import { after } from '../clock.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
-import type { Follower, HeldCommands } from '../topology/reporting/follower.ts';
+import type { Follower, HeldCommands } from '../topology/state/follower.ts';
 import { addressOf } from '../wire/socket-address.ts';
 
 /** The client that owns a `FollowingConnection`. No method is called before `open()` or after `close()`. */

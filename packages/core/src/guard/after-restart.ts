@@ -1,6 +1,6 @@
 import { addressKey } from '../address.ts';
 import { replicaExclusion } from '../replica-selection.ts';
-import type { SentinelViews } from '../topology/master/consensus.ts';
+import type { SentinelViews } from '../topology/state/consensus.ts';
 import { findBlocker } from './blockers.ts';
 import { nextElectionStep } from './election.ts';
 import { chooseLeader } from './leader-choice.ts';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { Observation, Topology } from '../topology/topology.ts';
+import type { Observation, Topology } from '../topology/state/topology.ts';
 import { Guard } from './guard.ts';
 import type { GuardContext } from './types.ts';
 

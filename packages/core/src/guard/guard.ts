@@ -1,7 +1,7 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { isSwitchmasterError } from '../errors.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
-import type { Observation, Topology, Unreachable } from '../topology/topology.ts';
+import type { Observation, Topology, Unreachable } from '../topology/state/topology.ts';
 import type { GuardContext } from './types.ts';
 import { permissionProbes } from './queries.ts';
 import { DownAfterOverride } from './down-after-override.ts';

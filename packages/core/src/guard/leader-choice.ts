@@ -1,6 +1,6 @@
 import { addressKey } from '../address.ts';
 import { maxTimeoutMs } from '../clock.ts';
-import type { SentinelView, SentinelViews } from '../topology/master/consensus.ts';
+import type { SentinelView, SentinelViews } from '../topology/state/consensus.ts';
 import { deferToSentinels, wait, type Decision } from './types.ts';
 import { isFresh } from './preconditions.ts';
 import type { Outage } from './outage.ts';

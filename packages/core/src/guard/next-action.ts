@@ -1,5 +1,5 @@
 import { sameAddress } from '../address.ts';
-import type { SentinelViews } from '../topology/master/consensus.ts';
+import type { SentinelViews } from '../topology/state/consensus.ts';
 import { findBlocker } from './blockers.ts';
 import { checkReplicaChoice } from './replica-choice.ts';
 import { deferToSentinels, type Decision, type GuardSettings } from './types.ts';

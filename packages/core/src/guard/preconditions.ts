@@ -1,5 +1,5 @@
 import { sameAddress } from '../address.ts';
-import { majorityOf, voters, type SentinelViews } from '../topology/master/consensus.ts';
+import { majorityOf, voters, type SentinelViews } from '../topology/state/consensus.ts';
 import { deferToSentinels, wait, type Decision, type GuardSettings } from './types.ts';
 import type { Outage, SentinelReport } from './outage.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { SentinelViews } from '../topology/master/consensus.ts';
+import type { SentinelViews } from '../topology/state/consensus.ts';
 import { nextActionAfterRestart } from './after-restart.ts';
 import { applyObservation, startOutage, type OutageObservation } from './outage.ts';
 import { parseReplicaState, type SentinelState } from './queries.ts';

@@ -1,5 +1,5 @@
 import type { NodeAddress } from '../address.ts';
-import type { SentinelViews } from '../topology/master/consensus.ts';
+import type { SentinelViews } from '../topology/state/consensus.ts';
 import type { GuardEvent, GuardReason } from '../topology/reporting/guard-event.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import type { Command } from '../wire/command.ts';

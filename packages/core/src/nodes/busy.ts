@@ -1,5 +1,5 @@
 import { addressKey, type NodeAddress } from '../address.ts';
-import type { Topology } from '../topology/topology.ts';
+import type { Topology } from '../topology/state/topology.ts';
 
 const busyErrors = new WeakSet<Error>();
 

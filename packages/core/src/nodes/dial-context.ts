@@ -18,7 +18,7 @@ export interface DialContext {
   readonly closing: AbortSignal;
   /** Waits until the master is verified or busy, and traffic is not held. */
   master(signal: AbortSignal): Promise<NodeAddress>;
-  /** See `topology/master/dial-target.ts` for this method and the next. */
+  /** See `topology/reporting/dial-target.ts` for this method and the next. */
   nodeToTry(): NodeAddress | undefined;
   noMasterError(): SwitchmasterError | undefined;
   /** Calls `check` after each topology update, until it returns a value. */

@@ -4,7 +4,7 @@ import { nextPollDelay, type PollRate } from '../topology/polling/poll-interval.
 import { nodeInfoQueries, type NodeInfo } from '../topology/replies/queries.ts';
 import { parseReplication } from '../topology/replies/replication.ts';
 import { parseRole, type NodeRole } from '../topology/replies/node-role.ts';
-import type { Unreachable } from '../topology/topology.ts';
+import type { Unreachable } from '../topology/state/topology.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { checkRoleOrDeadSocket } from './dead-connection.ts';

@@ -1,6 +1,6 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { after } from '../clock.ts';
-import { freshRoleMs } from '../topology/selectors.ts';
+import { freshRoleMs } from '../topology/state/selectors.ts';
 import { dialAndCheckRole, type DialContext, type DialFailure, type DialSuccess } from './dial-context.ts';
 
 /** More handshakes at once would delay the resolver's own, on which the move depends. */

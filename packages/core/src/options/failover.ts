@@ -1,6 +1,6 @@
 import type { GuardOptions, GuardSettings } from '../guard/types.ts';
 import { duration, flag, invalid, knownKeys, oneOf, show } from '../validate.ts';
-import type { Settings } from '../topology/topology.ts';
+import type { Settings } from '../topology/state/topology.ts';
 import type { ResolverOptions } from './types.ts';
 
 export type FailoverSettings = Omit<Settings, 'minorityAfterMs'>;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Follower } from '../topology/reporting/follower.ts';
+import type { Follower } from '../topology/state/follower.ts';
 import { Followers } from './followers.ts';
 
 const hold = { type: 'hold', reason: 'failover' } as const;

@@ -1,5 +1,5 @@
 import { microtask } from '../clock.ts';
-import type { Follower, FollowerCall, HeldCommands } from '../topology/reporting/follower.ts';
+import type { Follower, FollowerCall, HeldCommands } from '../topology/state/follower.ts';
 
 interface Member {
   readonly follower: Follower;

@@ -4,7 +4,7 @@ import { unreachableAfterMsOf } from '../cross-copy.ts';
 import { asSwitchmasterError, type SwitchmasterError } from '../errors.ts';
 import { Guard } from '../guard/guard.ts';
 import { imminentMaster } from '../topology/polling/candidate-connections.ts';
-import { dialTarget, noMasterError } from '../topology/master/dial-target.ts';
+import { dialTarget, noMasterError } from '../topology/reporting/dial-target.ts';
 import { step } from '../topology/decisions.ts';
 import { pollTargets } from '../topology/polling/poll-targets.ts';
 import { diagnose, diagnoseRejectedWrites, explain, isFatal } from '../topology/reporting/diagnosis.ts';
@@ -12,12 +12,12 @@ import { readCandidates, type ReadCandidates } from '../topology/replicas/replic
 import { toEvent, type SwitchEvent } from '../topology/reporting/events.ts';
 import { confirmUntil, isPromotionPending, finishWithinMs } from '../topology/holds/pending-promotion.ts';
 import { readOnlyFirstMaster, readOnlyMaster } from '../topology/holds/few-replicas.ts';
-import type { FollowerCall } from '../topology/reporting/follower.ts';
+import type { FollowerCall } from '../topology/state/follower.ts';
 import { fitnessOf, type Fitness } from '../topology/replicas/replica-fitness.ts';
 import { safeUntil } from '../topology/holds/safe-until.ts';
 import { isForeignNode, isNewInstance } from '../topology/identity/node-identity.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
-import { isMaster } from '../topology/selectors.ts';
+import { isMaster } from '../topology/state/selectors.ts';
 import { busyMaster } from '../nodes/busy.ts';
 import { foreignNodeError, type NodeEndpoint } from '../nodes/node.ts';
 import {
@@ -26,7 +26,7 @@ import {
   snapshot,
   type TopologySnapshot,
 } from '../topology/reporting/snapshot.ts';
-import { emptyTopology, type Change, type Observation, type Topology } from '../topology/topology.ts';
+import { emptyTopology, type Change, type Observation, type Topology } from '../topology/state/topology.ts';
 import { NodeMonitors } from '../nodes/node-monitors.ts';
 import type { GuardSettings } from '../guard/types.ts';
 import { Readers } from '../nodes/readers.ts';

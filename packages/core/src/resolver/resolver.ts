@@ -14,7 +14,7 @@ import {
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, isSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { ResolverEvents } from '../topology/reporting/events.ts';
-import type { Follower, FollowerCall } from '../topology/reporting/follower.ts';
+import type { Follower, FollowerCall } from '../topology/state/follower.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { Replica } from '../topology/replies/sentinel-messages.ts';

@@ -3,7 +3,7 @@ import { now } from '../clock.ts';
 import { publish } from '../emitter.ts';
 import type { StaleSocketReason } from '../nodes/node-monitor.ts';
 import type { DiagnosticMessages, ResolverEvents, SwitchEvent } from '../topology/reporting/events.ts';
-import type { FollowerCall } from '../topology/reporting/follower.ts';
+import type { FollowerCall } from '../topology/state/follower.ts';
 import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
 import type { Restriction } from '../auth/permissions.ts';
 

@@ -1,7 +1,7 @@
 import { after, deadline } from '../clock.ts';
 import { nextDeadline } from '../topology/decisions.ts';
 import { nextHoldAt } from '../topology/holds/hold-causes.ts';
-import type { Topology } from '../topology/topology.ts';
+import type { Topology } from '../topology/state/topology.ts';
 import { scheduleHold } from '../event-loop/due-holds.ts';
 
 /** Calls `tick` when the rules have to run without an observation. */

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { ResolverEvents } from '../topology/reporting/events.ts';
-import type { Follower } from '../topology/reporting/follower.ts';
+import type { Follower } from '../topology/state/follower.ts';
 import type { Replica } from '../topology/replies/sentinel-messages.ts';
 import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
 import type { Attempt } from '../nodes/connect.ts';

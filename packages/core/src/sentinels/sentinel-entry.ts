@@ -1,9 +1,9 @@
 import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
 import { SwitchmasterError } from '../errors.ts';
-import type { SentinelView } from '../topology/master/consensus.ts';
+import type { SentinelView } from '../topology/state/consensus.ts';
 import type { Peer } from '../topology/replies/sentinel-messages.ts';
-import type { Observation } from '../topology/topology.ts';
+import type { Observation } from '../topology/state/topology.ts';
 import { RateLimiter } from '../wire/rate-limiter.ts';
 import type { Link } from './link.ts';
 

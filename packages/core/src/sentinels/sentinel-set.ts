@@ -6,7 +6,7 @@ import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { SentinelEvent } from '../topology/reporting/events.ts';
 import { parseNotice } from '../topology/replies/notices.ts';
 import { unknownName, type Report } from '../topology/replies/sentinel-messages.ts';
-import type { Observation } from '../topology/topology.ts';
+import type { Observation } from '../topology/state/topology.ts';
 import { CommandFallbacks } from '../wire/command-fallbacks.ts';
 import { endpointAt } from '../wire/dial.ts';
 import type { Command } from '../wire/command.ts';

@@ -3,7 +3,7 @@ import { hasBrand, sentinelSetBrand, type NodeDefaults } from '../cross-copy.ts'
 import type { SwitchmasterError } from '../errors.ts';
 import type { SentinelEvent } from '../topology/reporting/events.ts';
 import type { SentinelStatus } from '../topology/reporting/snapshot.ts';
-import type { Observation } from '../topology/topology.ts';
+import type { Observation } from '../topology/state/topology.ts';
 import type { ParsedServerOptions, DialOptions } from '../wire/dial.ts';
 import type { LinkOptions } from './link.ts';
 

@@ -2,7 +2,7 @@ import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
 import { asSwitchmasterError, SwitchmasterError, toSentence } from '../errors.ts';
 import type { Replica } from '../topology/replies/sentinel-messages.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
-import type { Unreachable } from '../topology/topology.ts';
+import type { Unreachable } from '../topology/state/topology.ts';
 
 /** The role that a node reported, or the error of the query. */
 export interface NodeReport {

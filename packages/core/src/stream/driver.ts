@@ -10,7 +10,7 @@ import { Queue } from '../queue.ts';
 import { applyDueHolds } from '../event-loop/due-holds.ts';
 import { advancePollClock } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
-import type { HeldCommands } from '../topology/reporting/follower.ts';
+import type { HeldCommands } from '../topology/state/follower.ts';
 import { factsOf } from './facts.ts';
 import type { AdapterStreamOptions } from './options.ts';
 import { ServerSocket, type SocketOwner } from './server-socket.ts';

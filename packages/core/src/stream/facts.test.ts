@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { now } from '../clock.ts';
 import type { Moves } from '../engine/events.ts';
 import type { Resolver } from '../resolver/types.ts';
-import type { FailoverPhases } from '../topology/topology.ts';
+import type { FailoverPhases } from '../topology/state/topology.ts';
 import { factsOf } from './facts.ts';
 
 function plannedAfter(phases: FailoverPhases): Moves['planned'] {

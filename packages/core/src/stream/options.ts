@@ -12,7 +12,7 @@ import {
   type ReadReplicasOptions,
 } from '../options/client.ts';
 import type { Resolver } from '../resolver/types.ts';
-import type { HeldCommands } from '../topology/reporting/follower.ts';
+import type { HeldCommands } from '../topology/state/follower.ts';
 import { duration, flag, invalid, kindOf, knownKeys, oneOf, show } from '../validate.ts';
 import type { Credentials } from '../auth/credentials.ts';
 

@@ -11,7 +11,7 @@ import type { SwitchmasterError } from '../errors.ts';
 import { keepPollClockRecent, markYield, notePollAfter } from '../event-loop/poll-clock.ts';
 import { runIdOf } from '../nodes/run-id.ts';
 import type { Resolver } from '../resolver/types.ts';
-import type { HeldCommands } from '../topology/reporting/follower.ts';
+import type { HeldCommands } from '../topology/state/follower.ts';
 import { isAuthenticated } from '../wire/socket-address.ts';
 import type { AdapterStreamOptions } from './options.ts';
 

@@ -1,5 +1,5 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
-import { majorityOf, reportedMasters, voters, reportingSentinels } from './master/consensus.ts';
+import { majorityOf, reportedMasters, voters, reportingSentinels } from './state/consensus.ts';
 import {
   announced,
   announcementTimeoutMs,
@@ -15,13 +15,13 @@ import {
   undoTarget,
   hasFreshMasterRole,
   successorOf,
-} from './selectors.ts';
+} from './state/selectors.ts';
 import { candidatePollDueAt } from './polling/candidate-connections.ts';
 import { earliestMoveAt } from './master/coordinated-failover.ts';
 import { discoveryDueAt, mayDiscover } from './master/discovery.ts';
 import { fewReplicasMs } from './holds/expected-replicas.ts';
 import { updateShortage } from './holds/few-replicas.ts';
-import type { MoveReason } from './reporting/follower.ts';
+import type { MoveReason } from './state/follower.ts';
 import { recordMasterInstance } from './identity/node-identity.ts';
 import { earlyMoveEndsAt, mayMoveEarly } from './master/early-move.ts';
 import { awaitSentinels } from './master/master-outage.ts';
@@ -31,7 +31,7 @@ import { discountStall, nextHeartbeatAt } from './holds/hold-clock.ts';
 import { nextHoldAt } from './holds/hold-causes.ts';
 import { holdOrRelease } from './holds/holding.ts';
 import { countPromotableReplicas, unusableReadNodes } from './replicas/replicas.ts';
-import type { Change, Failover, Provisional, MasterChange, Topology, Observation } from './topology.ts';
+import type { Change, Failover, Provisional, MasterChange, Topology, Observation } from './state/topology.ts';
 import { pollTargets } from './polling/poll-targets.ts';
 import { phasesAtMove, promotionOf } from './loss/promotion.ts';
 import { record, resumeFailover } from './observations.ts';

@@ -1,7 +1,7 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import { minTickMs } from '../sentinel-timing.ts';
 import type { Restriction } from '../auth/permissions.ts';
-import { reportingSentinels, type SentinelView } from './master/consensus.ts';
+import { reportingSentinels, type SentinelView } from './state/consensus.ts';
 import { resolveAliases, learnAlias } from './identity/aliases.ts';
 import { hasAcknowledgedSync } from './polling/candidate-connections.ts';
 import { masterSinceAfter } from './holds/expected-replicas.ts';
@@ -12,10 +12,10 @@ import { recordMasterInstance } from './identity/node-identity.ts';
 import { recordOffset } from './loss/offsets.ts';
 import { fitnessOf } from './replicas/replica-fitness.ts';
 import { detectRestart } from './loss/restart.ts';
-import { isMaster, currentPhases, oneWayLatencyMs } from './selectors.ts';
+import { isMaster, currentPhases, oneWayLatencyMs } from './state/selectors.ts';
 import type { FailoverStage, Notice, Report } from './replies/sentinel-messages.ts';
 import type { NodeRole } from './replies/node-role.ts';
-import type { Change, Failover, Observation, Topology, Unreachable } from './topology.ts';
+import type { Change, Failover, Observation, Topology, Unreachable } from './state/topology.ts';
 
 /*
  * Records what the sentinels and nodes report, and discards what a newer observation has outdated. Nothing here changes the

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { imminentMaster } from '../../src/topology/polling/candidate-connections.ts';
 import { nextTimeout } from '../../src/topology/decisions.ts';
 import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
-import type { Settings } from '../../src/topology/topology.ts';
+import type { Settings } from '../../src/topology/state/topology.ts';
 import {
   A,
   B,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { dialTarget, noMasterError } from '../../src/topology/master/dial-target.ts';
+import { dialTarget, noMasterError } from '../../src/topology/reporting/dial-target.ts';
 import {
   A,
   B,

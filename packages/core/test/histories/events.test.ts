@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { FailoverStage } from '../../src/topology/replies/sentinel-messages.ts';
 import { step } from '../../src/topology/decisions.ts';
-import type { Change } from '../../src/topology/topology.ts';
+import type { Change } from '../../src/topology/state/topology.ts';
 import {
   A,
   B,

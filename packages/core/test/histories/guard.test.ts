@@ -3,7 +3,7 @@ import { failedLeaders, nextAction } from '../../src/guard/next-action.ts';
 import type { Decision, GuardSettings } from '../../src/guard/types.ts';
 import { applyObservation, startOutage, type OutageObservation } from '../../src/guard/outage.ts';
 import type { ListedReplica, ReplicaState, SentinelState, Vote } from '../../src/guard/queries.ts';
-import type { SentinelViews, SentinelView } from '../../src/topology/master/consensus.ts';
+import type { SentinelViews, SentinelView } from '../../src/topology/state/consensus.ts';
 import { A, B, C, keyOf, threeSentinels } from './history.ts';
 
 /*

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { addressKey, type NodeAddress } from '../../src/address.ts';
-import type { SentinelView } from '../../src/topology/master/consensus.ts';
+import type { SentinelView } from '../../src/topology/state/consensus.ts';
 import { nextDeadline, step } from '../../src/topology/decisions.ts';
 import type { WriteCounters } from '../../src/topology/replies/replication.ts';
 import type {
@@ -17,7 +17,7 @@ import {
   type Observation,
   type Settings,
   type Topology,
-} from '../../src/topology/topology.ts';
+} from '../../src/topology/state/topology.ts';
 
 /*
  * Helpers for history tests. A history is a list of observations with their times in milliseconds, and a test checks

@@ -3,7 +3,7 @@ import { addressKey, type NodeAddress } from '../../src/address.ts';
 import { nextTimeout } from '../../src/topology/decisions.ts';
 import type { ReportedReplica } from '../../src/topology/replies/sentinel-messages.ts';
 import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
-import type { Topology } from '../../src/topology/topology.ts';
+import type { Topology } from '../../src/topology/state/topology.ts';
 import {
   A,
   B,

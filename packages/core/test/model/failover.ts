@@ -1,5 +1,5 @@
 import type { Vote } from '../../src/guard/queries.ts';
-import { majorityOf } from '../../src/topology/master/consensus.ts';
+import { majorityOf } from '../../src/topology/state/consensus.ts';
 import type { FailoverStage } from '../../src/topology/replies/sentinel-messages.ts';
 import type { Sentinel } from './sentinel.ts';
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { addressKey } from '../../src/address.ts';
 import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
 import type { Notice } from '../../src/topology/replies/sentinel-messages.ts';
-import { emptyTopology, type Observation, type Settings } from '../../src/topology/topology.ts';
+import { emptyTopology, type Observation, type Settings } from '../../src/topology/state/topology.ts';
 import { VirtualClock } from './clock.ts';
 import { settings } from './history.ts';
 import { nodePort } from './redis-node.ts';

@@ -8,7 +8,7 @@ import {
   type Outage,
   type OutageObservation,
 } from '../../src/guard/outage.ts';
-import type { SentinelViews } from '../../src/topology/master/consensus.ts';
+import type { SentinelViews } from '../../src/topology/state/consensus.ts';
 import type { Deployment } from './deployment.ts';
 import type { RedisNode } from './redis-node.ts';
 import type { Sentinel } from './sentinel.ts';

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Settings } from '../../src/topology/topology.ts';
+import type { Settings } from '../../src/topology/state/topology.ts';
 import { Deployment, type Setup } from './deployment.ts';
 import { faults, injectFault, type Clients, type TimedFault } from './faults.ts';
 import { InvariantChecker } from './invariants.ts';

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Settings } from '../../src/topology/topology.ts';
+import type { Settings } from '../../src/topology/state/topology.ts';
 import { Deployment, type Setup } from './deployment.ts';
 import type { Failover } from './failover.ts';
 import { InvariantChecker } from './invariants.ts';

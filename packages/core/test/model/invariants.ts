@@ -1,9 +1,9 @@
 import { addressKey, formatAddress, type NodeAddress } from '../../src/address.ts';
-import { majorityOf, voters, reportingSentinels } from '../../src/topology/master/consensus.ts';
+import { majorityOf, voters, reportingSentinels } from '../../src/topology/state/consensus.ts';
 import type { PollTarget } from '../../src/topology/polling/poll-targets.ts';
 import { fewReplicasMs } from '../../src/topology/holds/expected-replicas.ts';
-import { recreatedAfterMs } from '../../src/topology/selectors.ts';
-import type { Follower } from '../../src/topology/reporting/follower.ts';
+import { recreatedAfterMs } from '../../src/topology/state/selectors.ts';
+import type { Follower } from '../../src/topology/state/follower.ts';
 import type { Report } from '../../src/topology/replies/sentinel-messages.ts';
 import type { NodeRole } from '../../src/topology/replies/node-role.ts';
 import type {
@@ -13,7 +13,7 @@ import type {
   Settings,
   Topology,
   Unreachable,
-} from '../../src/topology/topology.ts';
+} from '../../src/topology/state/topology.ts';
 import { foreignId, foreignMaster } from './foreign-deployment.ts';
 import type { ClientProcess } from './client-process.ts';
 import type { Trace } from './trace.ts';

@@ -1,8 +1,8 @@
 import { sameAddress, type NodeAddress } from '../../src/address.ts';
-import type { Follower } from '../../src/topology/reporting/follower.ts';
+import type { Follower } from '../../src/topology/state/follower.ts';
 import { Followers } from '../../src/resolver/followers.ts';
 import { step } from '../../src/topology/decisions.ts';
-import type { Change, Observation, Topology } from '../../src/topology/topology.ts';
+import type { Change, Observation, Topology } from '../../src/topology/state/topology.ts';
 import type { Invariant } from './invariants.ts';
 import type { Kind } from './kinds.ts';
 import { realSubject, type Subject } from './resolver.ts';

@@ -1,6 +1,6 @@
 import { nextPollDelay, type PollRate } from '../../src/topology/polling/poll-interval.ts';
 import type { NodeRole } from '../../src/topology/replies/node-role.ts';
-import type { Unreachable } from '../../src/topology/topology.ts';
+import type { Unreachable } from '../../src/topology/state/topology.ts';
 import type { Deployment } from './deployment.ts';
 import { foreignRole } from './foreign-deployment.ts';
 import { client } from './network.ts';

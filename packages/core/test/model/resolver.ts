@@ -2,7 +2,7 @@ import { addressKey, sameAddress, type NodeAddress } from '../../src/address.ts'
 import { nextDeadline, step } from '../../src/topology/decisions.ts';
 import { admit, identityOf, noMembers } from '../../src/topology/identity/membership.ts';
 import { isForeignNode } from '../../src/topology/identity/node-identity.ts';
-import { isMaster } from '../../src/topology/selectors.ts';
+import { isMaster } from '../../src/topology/state/selectors.ts';
 import type { Report } from '../../src/topology/replies/sentinel-messages.ts';
 import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
 import { Followers } from '../../src/resolver/followers.ts';
@@ -12,7 +12,7 @@ import {
   type Observation,
   type Settings,
   type Topology,
-} from '../../src/topology/topology.ts';
+} from '../../src/topology/state/topology.ts';
 import type { Deployment } from './deployment.ts';
 import { foreignMaster } from './foreign-deployment.ts';
 import { ModelNodeMonitor, type MonitorOwner } from './node-monitor.ts';

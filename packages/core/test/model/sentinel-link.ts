@@ -1,7 +1,7 @@
 import { addressKey } from '../../src/address.ts';
 import { parseNotice } from '../../src/topology/replies/notices.ts';
 import type { Report } from '../../src/topology/replies/sentinel-messages.ts';
-import type { Observation } from '../../src/topology/topology.ts';
+import type { Observation } from '../../src/topology/state/topology.ts';
 import { backoff } from '../../src/wire/backoff.ts';
 import type { Deployment } from './deployment.ts';
 import { foreignId, foreignReport } from './foreign-deployment.ts';

@@ -1,4 +1,4 @@
-import { majorityOf } from '../../src/topology/master/consensus.ts';
+import { majorityOf } from '../../src/topology/state/consensus.ts';
 import type { Deployment } from './deployment.ts';
 import { client } from './network.ts';
 import type { Sentinel } from './sentinel.ts';

@@ -1,5 +1,5 @@
 import { Queue } from '../../queue.ts';
-import type { HeldCommands } from '../../topology/reporting/follower.ts';
+import type { HeldCommands } from '../../topology/state/follower.ts';
 import { PartialRequest } from '../protocol/partial-request.ts';
 import { invalidRequest, isBlank, parseRequest, type Request } from '../protocol/request.ts';
 

@@ -1,8 +1,8 @@
 import { addressKey, type NodeAddress } from '../../address.ts';
-import { reportingSentinels } from '../master/consensus.ts';
+import { reportingSentinels } from '../state/consensus.ts';
 import { isReportedDown, replicasOf } from '../replicas/replicas.ts';
-import { isMaster, lacksNodeInfo } from '../selectors.ts';
-import type { ReplicaShortage, RoleReport, Topology } from '../topology.ts';
+import { isMaster, lacksNodeInfo } from '../state/selectors.ts';
+import type { ReplicaShortage, RoleReport, Topology } from '../state/topology.ts';
 
 /*
  * A replica that is up may never connect, for example if its password is wrong. It is expected only after a recent

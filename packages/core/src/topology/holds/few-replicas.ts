@@ -2,7 +2,7 @@ import { addressKey, type NodeAddress } from '../../address.ts';
 import { maxPolledReplicas } from '../master/discovery.ts';
 import { isReportedDown, isReportedExcluded, replicasOf } from '../replicas/replicas.ts';
 import { fewReplicasMs, isReplicaExpected, isReplicaMissing } from './expected-replicas.ts';
-import type { Change, ReplicaShortage, RoleReport, Topology } from '../topology.ts';
+import type { Change, ReplicaShortage, RoleReport, Topology } from '../state/topology.ts';
 
 /*
  * With `min-replicas-to-write`, a master rejects writes until enough replicas have synchronized. Writes wait while a

@@ -1,5 +1,5 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
-import { majorityOf, reportedMasters, voters, type ReportedMaster } from '../master/consensus.ts';
+import { majorityOf, reportedMasters, voters, type ReportedMaster } from '../state/consensus.ts';
 import {
   activeFailover,
   announced,
@@ -9,8 +9,8 @@ import {
   isReachable,
   isReportedByMajority,
   provisionalSince,
-} from '../selectors.ts';
-import type { Failover, HoldCause, HoldKind, Topology } from '../topology.ts';
+} from '../state/selectors.ts';
+import type { Failover, HoldCause, HoldKind, Topology } from '../state/topology.ts';
 import { fewReplicasMs } from './expected-replicas.ts';
 import { earlyHoldDueAt, holdDueAt } from './hold-timing.ts';
 

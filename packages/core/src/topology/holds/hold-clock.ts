@@ -1,4 +1,4 @@
-import type { Topology } from '../topology.ts';
+import type { Topology } from '../state/topology.ts';
 
 /** While a hold or discovery can time out, the rules run at least this often. */
 const heartbeatMs = 100;

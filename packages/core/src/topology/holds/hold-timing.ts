@@ -1,7 +1,7 @@
 import { addressKey } from '../../address.ts';
 import { minTickMs, minTimeToPromotionMs } from '../../sentinel-timing.ts';
-import { currentPhases, oneWayLatencyMs, promotionDueAt } from '../selectors.ts';
-import type { Failover, Topology } from '../topology.ts';
+import { currentPhases, oneWayLatencyMs, promotionDueAt } from '../state/selectors.ts';
+import type { Failover, Topology } from '../state/topology.ts';
 
 /*
  * When the hold for a planned failover begins: as late as possible, but early enough for the last write to reach the

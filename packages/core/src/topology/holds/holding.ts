@@ -1,6 +1,6 @@
-import type { HoldReason, ReleaseReason } from '../reporting/follower.ts';
-import { currentPhases, isPromotionSent } from '../selectors.ts';
-import type { Change, Hold, HoldCause, HoldKind, Topology } from '../topology.ts';
+import type { HoldReason, ReleaseReason } from '../state/follower.ts';
+import { currentPhases, isPromotionSent } from '../state/selectors.ts';
+import type { Change, Hold, HoldCause, HoldKind, Topology } from '../state/topology.ts';
 import { currentHoldCauses, wasHeldFor } from './hold-causes.ts';
 
 /*

@@ -9,7 +9,7 @@ import {
   type History,
 } from '../../../test/histories/history.ts';
 import { parseNotice } from '../replies/notices.ts';
-import { emptyTopology } from '../topology.ts';
+import { emptyTopology } from '../state/topology.ts';
 
 test.each<[channel: string, payload: string, finishWithinMs: number | undefined, isPending: boolean]>([
   ['+try-failover', 'master mymaster a 6379', 40, true],

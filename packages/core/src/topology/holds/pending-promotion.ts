@@ -1,5 +1,5 @@
-import { activeFailover } from '../selectors.ts';
-import type { Observation, Topology } from '../topology.ts';
+import { activeFailover } from '../state/selectors.ts';
+import type { Observation, Topology } from '../state/topology.ts';
 
 /**
  * The time that a command has left to finish before a pending promotion; see {@link Follower.prepare}. The leading

@@ -1,7 +1,7 @@
 import { addressKey } from '../../address.ts';
 import { minTickMs } from '../../sentinel-timing.ts';
-import { oneWayLatencyMs, promotionDueAt } from '../selectors.ts';
-import type { Topology } from '../topology.ts';
+import { oneWayLatencyMs, promotionDueAt } from '../state/selectors.ts';
+import type { Topology } from '../state/topology.ts';
 
 /*
  * The old master keeps acknowledging writes after a replica has been promoted, and those writes are lost. No event marks

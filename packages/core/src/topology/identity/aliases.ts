@@ -1,6 +1,6 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
 import type { Report } from '../replies/sentinel-messages.ts';
-import type { Topology } from '../topology.ts';
+import type { Topology } from '../state/topology.ts';
 
 /*
  * Sentinels may report one node both by host name and by IP address. If connections to two addresses have the same

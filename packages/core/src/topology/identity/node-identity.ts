@@ -1,9 +1,9 @@
 import { sameAddress, type NodeAddress } from '../../address.ts';
 import { parseInfo } from '../../wire/resp/fields.ts';
-import { reportingSentinels } from '../master/consensus.ts';
+import { reportingSentinels } from '../state/consensus.ts';
 import type { Instance, NodeRole } from '../replies/node-role.ts';
-import { isMaster } from '../selectors.ts';
-import type { Change, Topology } from '../topology.ts';
+import { isMaster } from '../state/selectors.ts';
+import type { Change, Topology } from '../state/topology.ts';
 
 /*
  * Checks that a connection reached the node that the sentinels monitor. A stale DNS record can lead to the master of

@@ -1,27 +1,11 @@
 import type { NodeRole } from '../replies/node-role.ts';
-import type { ReplicationPosition, WriteCounters } from '../replies/replication.ts';
+import type { LastWrite, WriteCounters } from '../replies/replication.ts';
 
 /*
  * A master's replication offset also grows without writes, through pings and Sentinel's hello messages. Only the write
  * counters of two polls show whether a write lies between their offsets. Up to the latest poll, no write lies beyond
  * `through`.
  */
-
-/** Where a master's last write lies in its replication stream. */
-export interface LastWrite {
-  /** The write lies between two polls, which showed these offsets. */
-  readonly after: number;
-  readonly through: number;
-  /** `false` if no write has followed the first poll. `through` is then only that poll's offset. */
-  readonly isObserved: boolean;
-  /** The node has been demoted, so no write can follow. */
-  readonly isFinal: boolean;
-  /** The latest poll. A node that restarts from a snapshot has its old replication ID, but not its last writes. */
-  readonly seen: WriteCounters & {
-    readonly history: ReplicationPosition;
-    readonly runId: string | undefined;
-  };
-}
 
 /** Updates the last write of a node with its reply. A reply without `INFO` changes nothing. */
 export function trackLastWrite(last: LastWrite | undefined, role: NodeRole): LastWrite | undefined {

@@ -1,7 +1,6 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
-import type { LastWrite } from './last-write.ts';
-import type { Loss, Replication } from '../replies/replication.ts';
-import type { RoleReport, MasterChange, Topology } from '../topology.ts';
+import type { LastWrite, Loss, Replication } from '../replies/replication.ts';
+import type { RoleReport, MasterChange, Topology } from '../state/topology.ts';
 
 /*
  * A failover loses what the old master wrote after the offset at which the new one was promoted. The result is 0 only if

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { judgeMove, keepsCheckedWrites } from './lossless.ts';
-import type { FailoverPhases } from '../topology.ts';
+import type { FailoverPhases } from '../state/topology.ts';
 
 test.each<[title: string, phases: FailoverPhases, allWrites: boolean, checkedWrites: boolean]>([
   ['a planned failover', { selectedAt: 0, heldAt: 20, promotedAt: 60 }, true, true],

@@ -1,4 +1,4 @@
-import type { FailoverPhases, Move } from '../topology.ts';
+import type { FailoverPhases, Move } from '../state/topology.ts';
 
 /** After an event-loop stall, the hold and the promotion are seen together, although commands were sent in between. */
 const minHoldMs = 5;

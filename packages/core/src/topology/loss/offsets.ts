@@ -1,9 +1,9 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
 import type { NodeRole } from '../replies/node-role.ts';
 import { fitnessOf } from '../replicas/replica-fitness.ts';
-import { isMaster } from '../selectors.ts';
+import { isMaster } from '../state/selectors.ts';
 import type { Offsets } from '../replies/replication.ts';
-import type { Topology, Unreachable } from '../topology.ts';
+import type { Topology, Unreachable } from '../state/topology.ts';
 
 /*
  * The master's offset in the reply to a query covers every write that was acknowledged before the query was sent. If the

@@ -1,6 +1,6 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
-import { currentPhases } from '../selectors.ts';
-import type { FailoverPhases, Promotion, Topology } from '../topology.ts';
+import { currentPhases } from '../state/selectors.ts';
+import type { FailoverPhases, Promotion, Topology } from '../state/topology.ts';
 
 /*
  * The facts about a promotion that are the same for every client. The resolver has them from its own polls when it moves,

@@ -3,8 +3,8 @@ import { maxPolledReplicas } from '../master/discovery.ts';
 import type { NodeRole } from '../replies/node-role.ts';
 import { isReportedDown, replicasOf } from '../replicas/replicas.ts';
 import type { ReplicationPosition, Replication } from '../replies/replication.ts';
-import { isMaster } from '../selectors.ts';
-import type { Change, Restart, RoleReport, Topology } from '../topology.ts';
+import { isMaster } from '../state/selectors.ts';
+import type { Change, Restart, RoleReport, Topology } from '../state/topology.ts';
 
 /*
  * A master that restarts before the sentinels replace it keeps its role, and overwrites its replicas with what it had on

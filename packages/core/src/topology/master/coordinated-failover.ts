@@ -1,5 +1,5 @@
-import { activeFailover } from '../selectors.ts';
-import type { Topology } from '../topology.ts';
+import { activeFailover } from '../state/selectors.ts';
+import type { Topology } from '../state/topology.ts';
 
 /*
  * In Valkey's coordinated failover, the leader disconnects all clients of the new master once it has seen the promotion,

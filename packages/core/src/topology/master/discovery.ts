@@ -1,10 +1,10 @@
 import { addressKey } from '../../address.ts';
-import { isPending, mayDecide, reportingSentinels, voters, type SentinelView } from './consensus.ts';
+import { isPending, mayDecide, reportingSentinels, voters, type SentinelView } from '../state/consensus.ts';
 import { earliestMoveAt } from './coordinated-failover.ts';
 import { isReportedDown, replicasOf } from '../replicas/replicas.ts';
-import { isReachable, lacksPubSub } from '../selectors.ts';
+import { isReachable, lacksPubSub } from '../state/selectors.ts';
 import type { Replica } from '../replies/sentinel-messages.ts';
-import type { Topology } from '../topology.ts';
+import type { Topology } from '../state/topology.ts';
 
 /*
  * Only its leader knows of a planned failover, so a majority of the sentinels cannot rule one out. A resolver needs

@@ -1,7 +1,7 @@
 import { addressKey, sameAddress } from '../../address.ts';
-import { announcementTimeoutMs, currentPhases } from '../selectors.ts';
-import type { Failover, Topology } from '../topology.ts';
-import { reportingSentinels } from './consensus.ts';
+import { announcementTimeoutMs, currentPhases } from '../state/selectors.ts';
+import type { Failover, Topology } from '../state/topology.ts';
+import { reportingSentinels } from '../state/consensus.ts';
 import { earliestMoveAt } from './coordinated-failover.ts';
 import { mayStopWithMaster } from './leader-on-master-host.ts';
 import { reportsOfMaster } from './master-outage.ts';

@@ -1,7 +1,7 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
-import { reportedMasters, reportingSentinels } from './consensus.ts';
-import { currentPhases } from '../selectors.ts';
-import type { Failover, Topology } from '../topology.ts';
+import { reportedMasters, reportingSentinels } from '../state/consensus.ts';
+import { currentPhases } from '../state/selectors.ts';
+import type { Failover, Topology } from '../state/topology.ts';
 
 /*
  * A `preStop` hook or a shutdown script usually orders the failover at the sentinel on the master's own host, and then

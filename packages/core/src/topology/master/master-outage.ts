@@ -1,7 +1,7 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
-import { currentPhases, isMaster } from '../selectors.ts';
-import type { Change, Topology } from '../topology.ts';
-import { reportingSentinels } from './consensus.ts';
+import { currentPhases, isMaster } from '../state/selectors.ts';
+import type { Change, Topology } from '../state/topology.ts';
+import { reportingSentinels } from '../state/consensus.ts';
 
 /*
  * An outage begins at its first sign, and ends only when both this process and the sentinels reach the master again.

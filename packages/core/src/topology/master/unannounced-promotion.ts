@@ -1,7 +1,7 @@
 import { addressKey, sameAddress } from '../../address.ts';
 import { watchedReplicas } from './discovery.ts';
-import { announcementTimeoutMs, currentPhases, isPromoted } from '../selectors.ts';
-import type { Failover, RoleReport, Topology } from '../topology.ts';
+import { announcementTimeoutMs, currentPhases, isPromoted } from '../state/selectors.ts';
+import type { Failover, RoleReport, Topology } from '../state/topology.ts';
 
 /*
  * Only the leader publishes the events of a failover. If this process cannot reach it, writes would go to the old master

@@ -1,8 +1,8 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
 import { promotionOverdueMs } from '../../sentinel-timing.ts';
 import { mayMoveEarly } from '../master/early-move.ts';
-import { activeFailover, isPromotionSent, lacksNodeInfo } from '../selectors.ts';
-import type { Failover, Topology } from '../topology.ts';
+import { activeFailover, isPromotionSent, lacksNodeInfo } from '../state/selectors.ts';
+import type { Failover, Topology } from '../state/topology.ts';
 
 /*
  * When to connect to the candidate. Its promotion closes all connections, so an earlier one serves only to see it catch

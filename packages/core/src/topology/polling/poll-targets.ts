@@ -1,6 +1,6 @@
 import { sameAddress, type NodeAddress } from '../../address.ts';
 import { candidatePollDueAt } from './candidate-connections.ts';
-import { reportedMasters } from '../master/consensus.ts';
+import { reportedMasters } from '../state/consensus.ts';
 import { maxPolledReplicas, watchedReplicas } from '../master/discovery.ts';
 import { doubtfulReplicas } from '../holds/few-replicas.ts';
 import {
@@ -15,12 +15,12 @@ import {
   lacksNodeInfo,
   undoTarget,
   successorOf,
-} from '../selectors.ts';
+} from '../state/selectors.ts';
 import type { PollRate } from './poll-interval.ts';
 import type { NodeInfo } from '../replies/queries.ts';
 import { replicasOf } from '../replicas/replicas.ts';
 import { replicasToCompare } from '../loss/restart.ts';
-import type { Failover, Topology } from '../topology.ts';
+import type { Failover, Topology } from '../state/topology.ts';
 
 export interface PollTarget {
   readonly address: NodeAddress;

@@ -1,7 +1,7 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
 import type { NodeRole } from '../replies/node-role.ts';
-import { isMaster } from '../selectors.ts';
-import type { Topology, Unreachable } from '../topology.ts';
+import { isMaster } from '../state/selectors.ts';
+import type { Topology, Unreachable } from '../state/topology.ts';
 
 /**
  * Whether a node receives the master's writes, according to its own reply and the master's list of replicas.

@@ -1,9 +1,9 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
-import { majorityOf, reportingSentinels, voters } from '../master/consensus.ts';
+import { majorityOf, reportingSentinels, voters } from '../state/consensus.ts';
 import { countUnknownReplicas, fitnessOf } from './replica-fitness.ts';
-import { isMaster } from '../selectors.ts';
+import { isMaster } from '../state/selectors.ts';
 import { maxRows, type Replica, type ReportedReplica } from '../replies/sentinel-messages.ts';
-import type { Topology } from '../topology.ts';
+import type { Topology } from '../state/topology.ts';
 
 /**
  * The replicas, with their health by majority of the sentinels that list them. A replica's own reply overrides the

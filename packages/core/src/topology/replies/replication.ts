@@ -43,6 +43,22 @@ export interface Offsets {
   readonly candidate?: { readonly address: NodeAddress; readonly offset: number } | undefined;
 }
 
+/** Where a master's last write lies in its replication stream. */
+export interface LastWrite {
+  /** The write lies between two polls, which showed these offsets. */
+  readonly after: number;
+  readonly through: number;
+  /** `false` if no write has followed the first poll. `through` is then only that poll's offset. */
+  readonly isObserved: boolean;
+  /** The node has been demoted, so no write can follow. */
+  readonly isFinal: boolean;
+  /** The latest poll. A node that restarts from a snapshot has its old replication ID, but not its last writes. */
+  readonly seen: WriteCounters & {
+    readonly history: ReplicationPosition;
+    readonly runId: string | undefined;
+  };
+}
+
 /** The writes that only the old master has. */
 export interface Loss {
   /** `undefined` if unknown. */

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { addressKey, type NodeAddress } from '../../address.ts';
 import { SwitchmasterError } from '../../errors.ts';
-import type { SentinelView } from '../master/consensus.ts';
+import type { SentinelView } from '../state/consensus.ts';
 import { diagnose, isFatal } from './diagnosis.ts';
 import type { NodeRole } from '../replies/node-role.ts';
-import { emptyTopology, type Topology, type Unreachable } from '../topology.ts';
+import { emptyTopology, type Topology, type Unreachable } from '../state/topology.ts';
 
 const A = { host: 'r1', port: 6379 };
 

@@ -6,11 +6,11 @@ import {
   toSentence,
   type SwitchmasterErrorCode,
 } from '../../errors.ts';
-import { isPending, reportedMasters } from '../master/consensus.ts';
+import { isPending, reportedMasters } from '../state/consensus.ts';
 import { fewReplicasMs } from '../holds/expected-replicas.ts';
 import { isReplicaOverdue } from '../holds/few-replicas.ts';
-import { isKnownOnlyToLeader } from '../selectors.ts';
-import type { HoldKind, Topology } from '../topology.ts';
+import { isKnownOnlyToLeader } from '../state/selectors.ts';
+import type { HoldKind, Topology } from '../state/topology.ts';
 
 const unannounced =
   'a replica was promoted, and the sentinels have neither announced nor undone that. Check the log of the sentinel that leads the failover';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { toEvent } from './events.ts';
-import type { Change } from '../topology.ts';
+import type { Change } from '../state/topology.ts';
 
 const A = { host: 'r1', port: 6379 };
 const B = { host: 'r2', port: 6379 };

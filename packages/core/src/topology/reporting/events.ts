@@ -2,11 +2,11 @@ import type { NodeAddress } from '../../address.ts';
 import type { SwitchmasterError } from '../../errors.ts';
 import type { Restriction } from '../../auth/permissions.ts';
 import type { GuardEvent } from './guard-event.ts';
-import type { HoldReason, MoveReason, ReleaseReason, HeldCommands } from './follower.ts';
+import type { HoldReason, MoveReason, ReleaseReason, HeldCommands } from '../state/follower.ts';
 import { checkedWritesBrand, judgeMove, keptThroughBrand } from '../loss/lossless.ts';
 import { promotionBrand } from '../loss/promotion.ts';
 import type { TopologySnapshot } from './snapshot.ts';
-import type { Change, FailoverPhases, Move } from '../topology.ts';
+import type { Change, FailoverPhases, Move } from '../state/topology.ts';
 
 /** Traffic is held. `candidate` is the replica that is about to be promoted, if there is one. */
 export interface HoldEvent {

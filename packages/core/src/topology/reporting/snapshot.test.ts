@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { addressKey, type NodeAddress } from '../../address.ts';
-import type { SentinelView } from '../master/consensus.ts';
+import type { SentinelView } from '../state/consensus.ts';
 import type { Replica, Report, ReportedReplica } from '../replies/sentinel-messages.ts';
 import { isSameTopology, snapshot, type TopologySnapshot } from './snapshot.ts';
-import { emptyTopology, type Topology } from '../topology.ts';
+import { emptyTopology, type Topology } from '../state/topology.ts';
 
 const A = { host: 'r1', port: 6379 };
 const B = { host: 'r2', port: 6379 };

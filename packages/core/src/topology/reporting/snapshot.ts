@@ -1,8 +1,8 @@
 import type { NodeAddress } from '../../address.ts';
-import type { SentinelView } from '../master/consensus.ts';
+import type { SentinelView } from '../state/consensus.ts';
 import { replicasOf } from '../replicas/replicas.ts';
 import type { Replica } from '../replies/sentinel-messages.ts';
-import type { Topology } from '../topology.ts';
+import type { Topology } from '../state/topology.ts';
 
 /**
  * The state of a resolver.

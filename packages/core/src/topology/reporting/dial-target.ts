@@ -1,10 +1,10 @@
 import type { NodeAddress } from '../../address.ts';
 import type { SwitchmasterError } from '../../errors.ts';
-import { isPending, reportedMasters } from './consensus.ts';
-import { diagnose } from '../reporting/diagnosis.ts';
-import { mayDiscover } from './discovery.ts';
-import { announced } from '../selectors.ts';
-import type { Topology } from '../topology.ts';
+import { isPending, reportedMasters } from '../state/consensus.ts';
+import { diagnose } from './diagnosis.ts';
+import { mayDiscover } from '../master/discovery.ts';
+import { announced } from '../state/selectors.ts';
+import type { Topology } from '../state/topology.ts';
 
 /**
  * The node that a client without switchmaster would connect to: the last reported master, even if it is unreachable.

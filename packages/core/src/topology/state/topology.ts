@@ -1,11 +1,10 @@
-import type { NodeAddress } from '../address.ts';
-import type { Restriction } from '../auth/permissions.ts';
-import type { SentinelViews, SentinelView } from './master/consensus.ts';
-import type { LastWrite } from './loss/last-write.ts';
-import type { ReplicationPosition, Loss, Offsets, Replication } from './replies/replication.ts';
-import type { HoldReason, MoveReason, ReleaseReason } from './reporting/follower.ts';
-import type { FailoverStage, Notice, Report } from './replies/sentinel-messages.ts';
-import type { Instance, NodeRole } from './replies/node-role.ts';
+import type { NodeAddress } from '../../address.ts';
+import type { Restriction } from '../../auth/permissions.ts';
+import type { SentinelViews, SentinelView } from './consensus.ts';
+import type { LastWrite, ReplicationPosition, Loss, Offsets, Replication } from '../replies/replication.ts';
+import type { HoldReason, MoveReason, ReleaseReason } from './follower.ts';
+import type { FailoverStage, Notice, Report } from '../replies/sentinel-messages.ts';
+import type { Instance, NodeRole } from '../replies/node-role.ts';
 
 /** The options that affect decisions; see {@link ResolverOptions}. */
 export interface Settings {

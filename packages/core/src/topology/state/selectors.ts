@@ -1,5 +1,5 @@
-import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
-import { minTickMs } from '../sentinel-timing.ts';
+import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
+import { minTickMs } from '../../sentinel-timing.ts';
 import {
   majorityOf,
   reportedMasters,
@@ -7,8 +7,8 @@ import {
   reportingSentinels,
   type ReportedMaster,
   type SentinelView,
-} from './master/consensus.ts';
-import { eventsCommand } from './replies/queries.ts';
+} from './consensus.ts';
+import { eventsCommand } from '../replies/queries.ts';
 import type { Failover, FailoverPhases, Provisional, Topology } from './topology.ts';
 
 export function isMaster(topology: Topology, address: NodeAddress): boolean {
