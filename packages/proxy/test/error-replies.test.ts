@@ -65,3 +65,21 @@ test.each([
   expect(await rest).toBe(expected);
   expect(proxy.stats.refused).toBe(1);
 });
+
+test.each([
+  ['follows a large message', 'x\r\n', '-ERR switchmaster: The command is larger than 1 GiB.\r\n'],
+  ['is not sent inside a message', '', ''],
+])('the error for a limit %s', async (_, end, expected) => {
+  await using resolver = createResolver({ name: cluster.name, sentinels: [...cluster.sentinels] });
+  const dials = vi.spyOn(resolver, 'connect');
+  await using proxy = await createProxy(resolver, { listen: 0 });
+  const { socket, rest } = await establish(proxy);
+  // A real server cannot be stopped at a chosen byte.
+  const server = dials.mock.settledResults[0]?.value as Socket;
+  const start = `>3\r\n$7\r\nmessage\r\n$1\r\na\r\n$300001\r\n${'x'.repeat(300_000)}`;
+  const total = socket.bytesRead + start.length + end.length;
+  for (const part of [start, end]) server.push(part);
+  await eventually(() => expect(socket.bytesRead).toBe(total));
+  socket.write('*100000000\r\n$4\r\nMSET\r\n$500000000\r\n');
+  expect((await rest).slice(start.length)).toBe(end + expected);
+});

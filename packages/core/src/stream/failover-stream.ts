@@ -116,6 +116,10 @@ class EngineStream extends SocketLike implements FailoverStream {
     );
   }
 
+  get isInsideMessage(): boolean {
+    return this.#driver.engine.isInsideMessage;
+  }
+
   // @ts-expect-error -- Declared as a property, but Node.js defines a getter.
   override get writableNeedDrain(): boolean {
     return (this.#needsDrain ||= this.#isFull);

@@ -53,6 +53,8 @@ export interface FailoverStream extends Duplex, SocketMembers {
   readonly announcedBytes: number;
   /** The size of the replies that were received from a server, but not read from the stream. */
   readonly unreadBytes: number;
+  /** @internal Whether the stream has passed on only the first part of a reply or a push. */
+  readonly isInsideMessage?: boolean;
   /** The connection error, if the stream closed because its server connection was lost. */
   readonly lostBy: Error | undefined;
   /** The database of the last `SELECT` that a server has accepted, if there was one. */

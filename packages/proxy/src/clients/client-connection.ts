@@ -161,7 +161,8 @@ export class ClientConnection {
    * A new connection may be refused without one, as Redis does.
    */
   get #mayReplyWithError(): boolean {
-    const { queuedBytes, pending, unsent, unreadBytes } = this.#stream;
+    const { queuedBytes, pending, unsent, unreadBytes, isInsideMessage } = this.#stream;
+    if (isInsideMessage) return false;
     return !this.#hasConnected || (queuedBytes > 0 && pending === unsent && unreadBytes === 0);
   }
 

@@ -48,6 +48,7 @@ export function deliver(engine: Engine, reply: Reply): void {
   const changed = exchange && changedReply(engine, exchange, reply);
   if (changed) engine.output.add(changed);
   else copy(engine, reply);
+  engine.isInsideMessage = false;
   if (exchange) updateSession(engine, exchange, changed ?? reply);
 }
 
@@ -111,6 +112,7 @@ function forwardPartial(engine: Engine, reply: Reply): void {
     return;
   copy(engine, reply);
   reply.markStreamed();
+  engine.isInsideMessage = true;
 }
 
 function copy({ output }: Engine, { earlier, chunk, from, to }: Reply): void {
