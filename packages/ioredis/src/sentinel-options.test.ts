@@ -73,6 +73,11 @@ describe("ioredis' options for Sentinel", () => {
     },
   );
 
+  it.each([{ ca: 'own' }, { rejectUnauthorized: false }])('a profile is accepted with %o', (own) => {
+    const sentinelTLS = { profile: 'RedisCloudFixed', ...own };
+    expect(resolverOptions({ ...required, sentinelTLS }).sentinel?.tls).toMatchObject(own);
+  });
+
   it('`tls` alone enables TLS only for a client without `sentinels`', () => {
     expect(usesTls({ tls: {} })).toBe(true);
     expect(usesTls({ ...required, tls: {} })).toBe(false);

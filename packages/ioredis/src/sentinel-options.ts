@@ -76,8 +76,10 @@ export function resolverOptions(
 /** Any truthy value turns TLS on. ioredis has already replaced a profile in `tls`, but not in `sentinelTLS`. */
 function tlsOf(tls: unknown): Server['tls'] {
   if (!tls) return undefined;
-  const { profile = tls } = tls as { readonly profile?: unknown };
-  if (typeof profile === 'string' && profile.startsWith('RedisCloud'))
+  const { profile = tls, ca, rejectUnauthorized } = tls as Readonly<Record<string, unknown>>;
+  // A profile supplies only `ca`.
+  const needsCa = !ca && rejectUnauthorized !== false;
+  if (needsCa && typeof profile === 'string' && profile.startsWith('RedisCloud'))
     throw new SwitchmasterError(
       'INVALID_OPTION',
       'A TLS profile is not supported. Set `ca` in `sentinel.tls`.',
