@@ -1,5 +1,5 @@
 // Applications pass environment variables and YAML values to their client unchecked. Each row gives such values to a
-// library with and without its preload hook, and expects the same outcome.
+// library with and without its preload hook, and expects the same outcome. The deliberate differences follow the table.
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { startCluster, type Address, type Cluster } from '@switchmaster/testing';
@@ -130,6 +130,11 @@ const node = {
 const falsy = ['', 0, false, null];
 const all = [...falsy, 'true', 'false', 1, true];
 
+const nodeTls = (tls: unknown): object => ({
+  nodeClientOptions: { socket: { tls, reconnectStrategy: false } },
+});
+const sentinelTls = (tls: unknown): object => ({ sentinelClientOptions: { socket: { tls } } });
+
 /** `toOptions` defaults to setting the named option alone. */
 type Row = [option: string, values: unknown[], observe: Observe, toOptions?: (value: unknown) => object];
 
@@ -171,24 +176,13 @@ const table: Record<string, Row[]> = {
     ],
   ],
   'node-redis': [
-    [
-      'tls of nodes',
-      [...all, {}],
-      node.nodeTransport,
-      (tls) => ({ nodeClientOptions: { socket: { tls, reconnectStrategy: false } } }),
-    ],
-    [
-      'tls of sentinels',
-      all,
-      node.sentinelTransport,
-      (tls) => ({ sentinelClientOptions: { socket: { tls } } }),
-    ],
+    ['tls of nodes', [...falsy, true], node.nodeTransport, nodeTls],
+    ['tls of sentinels', [...falsy, true], node.sentinelTransport, sentinelTls],
     ['nodeClientOptions', falsy, node.session],
     ['sentinelClientOptions', falsy, node.session],
     ['masterPoolSize', ['2', true, null], node.session],
     ['replicaPoolSize', [...falsy, '0', '2'], node.session],
     ['maxCommandRediscovers', ['16', 'many', Infinity, null], node.session],
-    ['database', [2], node.session],
     ['url', ['', null], node.session],
     ['RESP', [undefined], node.session, (RESP) => ({ RESP, nodeClientOptions: { RESP: 2 } })],
     ['database of nodes', [0, null, '2'], node.session, (database) => ({ nodeClientOptions: { database } })],
@@ -214,6 +208,23 @@ describe.for(Object.entries(table))('the hook reads options as %s does', ([, row
       const expected = await observe('plain', options);
       expect(await observe('preload hook', options)).toEqual(expected);
     });
+  });
+});
+
+describe('the hook deliberately differs from node-redis', () => {
+  describe.for([
+    ['nodes', node.nodeTransport, nodeTls],
+    ['sentinels', node.sentinelTransport, sentinelTls],
+  ] as const)('any truthy `tls` of %s protects the password', ([, observe, toOptions]) => {
+    test.for(['true', 'false', 1, {}])('%j', async (tls) => {
+      expect(await observe('plain', toOptions(tls))).toBe('plain text');
+      expect(await observe('preload hook', toOptions(tls))).toBe('TLS');
+    });
+  });
+
+  test('`database` applies at the top level, because data may already be there', async () => {
+    expect((await node.session('plain', { database: 2 })).session).toContain('db=0');
+    expect((await node.session('preload hook', { database: 2 })).session).toContain('db=2');
   });
 });
 

@@ -22,7 +22,7 @@ type ServerOptions = NonNullable<ResolverOptions['node']>;
 
 interface ServerClientOptions extends CredentialOptions {
   readonly url?: string | undefined;
-  readonly socket?: (object & { readonly tls?: unknown }) | undefined;
+  readonly socket?: object | undefined;
 }
 
 export interface SentinelConfig {
@@ -81,32 +81,16 @@ export function liftClientOptions(options: SentinelOptions): SentinelOptions {
   return { ...options, ...Object.fromEntries(lifted) };
 }
 
-const hookOptions = new Set([
-  ...topLevelOptions,
-  'name',
-  'clientSideCache',
-  'unstableResp3',
-  'durable',
-  'readReplicas',
-]);
-
 /**
- * For the preload hook. node-redis ignores a client's options, such as `database`, at the top level, and any `socket.tls`
- * but `true`, such as the string 'false'.
+ * For the preload hook. node-redis ignores all client options at the top level. The others still apply here, because an
+ * application's data may already be in that `database`.
  */
 export function withoutIgnoredOptions(options: SentinelOptions): SentinelOptions {
-  const withStrictTls = (client: ServerClientOptions | undefined): typeof client => {
-    const { tls, ...socket } = client?.socket ?? {};
-    return tls && tls !== true ? { ...client, socket } : client;
-  };
-  return {
-    ...pick(
-      options,
-      (name, value) => value !== undefined && (hookOptions.has(name) || isSentinelOnlyOption(name)),
-    ),
-    nodeClientOptions: withStrictTls(options.nodeClientOptions),
-    sentinelClientOptions: withStrictTls(options.sentinelClientOptions),
-  } as SentinelOptions;
+  const kept: object = pick(
+    options,
+    (name, value) => name !== 'url' && (name !== 'RESP' || value !== undefined),
+  );
+  return kept as SentinelOptions;
 }
 
 /** node-redis retries discovery once a second. */
