@@ -23,7 +23,7 @@ export const maxPendingPatterns = 1000;
 
 /**
  * Tracks the keys that must be deleted before they can be read again: those of failed deletes and writes, and the
- * ranges whose deletion failed. Memory is bounded: beyond `maxKeys`, keys move into a {@link KeyFilter}.
+ * ranges whose deletion failed. Beyond `maxKeys`, keys move into a {@link KeyFilter}, unless `isExact` is set.
  */
 export class Journal {
   readonly #settings: JournalSettings;

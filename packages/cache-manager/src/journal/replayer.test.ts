@@ -1,12 +1,13 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { layouts } from '../layout/layout.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
 import { Journal } from './journal.ts';
 import { Replayer } from './replayer.ts';
 
-it('a replay ends although further writes fail during each round trip', async () => {
+it('a replay reads the journal once, and ends although further writes fail during each round trip', async () => {
   const journal = new Journal({ maxKeys: 10_000, windowMs: 1000 });
   for (let id = 0; id < 1200; id++) journal.invalidate(`n::${id}`, 'n::');
+  const take = vi.spyOn(journal, 'take');
   let requests = 0;
   const request = async (): Promise<number> => {
     await Promise.resolve();
@@ -23,5 +24,6 @@ it('a replay ends although further writes fail during each round trip', async ()
     onRejected() {},
   });
   expect([await replayer.replay(), requests, replayer.count]).toEqual(['done', 3, 1200]);
+  expect(take).toHaveBeenCalledOnce();
   expect(await journal.isInvalid('n::later:1')).toBe(true);
 });
