@@ -24,7 +24,7 @@ import { updateShortage } from './holds/few-replicas.ts';
 import type { MoveReason } from './state/follower.ts';
 import { recordMasterInstance } from './identity/node-identity.ts';
 import { earlyMoveEndsAt, mayMoveEarly } from './master/early-move.ts';
-import { awaitSentinels } from './master/master-outage.ts';
+import { awaitSentinels, outageAfterMove } from './master/master-outage.ts';
 import { hasAllWritesOfDemotedMaster, lossOf } from './loss/loss.ts';
 import { noOffsets, replicatedThrough } from './loss/offsets.ts';
 import { discountStall, nextHeartbeatAt } from './holds/hold-clock.ts';
@@ -247,13 +247,13 @@ function move(
     ...topology.formerMasters,
     ...(topology.master ? [{ address: topology.master, since: now }] : []),
   ];
+  const outage = outageAfterMove(topology, to);
   const moved: Topology = {
     ...topology,
     master: to,
     masterInstance: undefined,
-    masterSince: topology.master ? now : topology.returnedAt,
-    // The first discovery does not end an outage.
-    ...(topology.master && { returnedAt: undefined, wasReportedDown: false }),
+    masterSince: topology.master ? now : outage.returnedAt,
+    ...outage,
     offsets: noOffsets,
     failoverStart: undefined,
     verified: true,

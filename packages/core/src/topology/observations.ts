@@ -7,7 +7,7 @@ import { hasAcknowledgedSync } from './polling/candidate-connections.ts';
 import { masterSinceAfter } from './holds/expected-replicas.ts';
 import { recordRefusal } from './holds/few-replicas.ts';
 import { trackLastWrite } from './loss/last-write.ts';
-import { beginOutage, endOutage, recordReturn } from './master/master-outage.ts';
+import { beginOutage, endOutage } from './master/master-outage.ts';
 import { recordMasterInstance } from './identity/node-identity.ts';
 import { recordOffset } from './loss/offsets.ts';
 import { fitnessOf } from './replicas/replica-fitness.ts';
@@ -268,6 +268,7 @@ function recordRole(
 ): Topology {
   const last = before.roles.get(addressKey(address));
   const since = last && isSameRole(last, role) ? last.since : now;
+  const hasReturned = last?.kind === 'unreachable' && role.kind === 'master';
   const shortestMs = Math.min(roundTripMs, last?.roundTripMs ?? Infinity);
   const roles = new Map(before.roles).set(addressKey(address), {
     // Routine polls have no `INFO`.
@@ -282,12 +283,14 @@ function recordRole(
     roundTripMs: shortestMs === Infinity ? undefined : shortestMs,
     at: now,
     since,
+    hasReturned: hasReturned || (role.kind === 'master' && last?.hasReturned === true),
     lastWrite: role.kind === 'unreachable' ? last?.lastWrite : trackLastWrite(last?.lastWrite, role),
   });
-  const hasReturned = last?.kind === 'unreachable' && role.kind === 'master';
+  const returnedAt = hasReturned && isMaster(before, address) ? now : before.returnedAt;
   const topology = learnAlias(
     {
-      ...(hasReturned ? recordReturn(before, address, now) : before),
+      ...before,
+      returnedAt,
       roles,
       offsets: recordOffset(before, address, role, askedAt),
     },

@@ -32,7 +32,7 @@ cases('a master that a majority has replaced', [
   {
     title: 'gets no more traffic while the new master is unreachable',
     history: [...replaced, [9000, isDown(B), isMaster(A)], [30_000, isMaster(B)]],
-    actions: [start, '100 hold failover', '30000 move A→B announcement'],
+    actions: [start, '100 hold failover', '30000 move A→B announcement', '30000 hold failover'],
   },
   {
     title: 'gets no more traffic while the new master reports the role replica',

@@ -65,6 +65,21 @@ cases('a master that returns from an outage', [
     actions: ['900 start A', '900 hold failover', '950 release confirmed'],
   },
   {
+    title: 'is held if traffic had not moved to it yet, and no early move takes its queue',
+    history: [
+      ...settled,
+      [100, ...threeSentinels.map((one) => reports(one, B, 2, { isMasterDown: true })), isDown(B)],
+      [5000, isMaster(B)],
+      [
+        5050,
+        stage('s1', 'selected', A),
+        ...threeSentinels.map((one) => reports(one, B, 2, { leading: one === 's1' })),
+      ],
+      [5150, stage('s1', 'waiting', A), isMaster(A)],
+    ],
+    actions: [start, '100 hold announced', '5000 move A→B announcement', '5000 hold failover'],
+  },
+  {
     title: 'is held after a hang that the sentinels have noticed too',
     history: [
       ...outage,
@@ -88,6 +103,16 @@ cases('a master that returns from an outage', [
     title: 'stays held if a client reports a failed connection',
     history: [...restarted, [3002, suspect(A)], [3010, runs('second')]],
     actions: held,
+  },
+  {
+    title: 'is not held for a poll that its promotion interrupted',
+    history: [
+      ...settled,
+      [100, stage('s1', 'waiting', B), isDown(B)],
+      [105, isMaster(B)],
+      [200, reports('s2', B, 2, { isMasterUnresponsive: true })],
+    ],
+    actions: [start, '100 hold failover', '200 move A→B announcement'],
   },
   {
     title: 'is not held if no sentinel is reachable',

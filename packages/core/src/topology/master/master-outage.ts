@@ -1,4 +1,4 @@
-import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
+import { addressKey, type NodeAddress } from '../../address.ts';
 import { currentPhases, isMaster } from '../state/selectors.ts';
 import type { Change, Topology } from '../state/topology.ts';
 import { reportingSentinels } from '../state/consensus.ts';
@@ -21,10 +21,19 @@ export function beginOutage(topology: Topology, now: number, sentinel?: string):
   return { ...topology, phases, sentinels, wasReportedDown: true };
 }
 
-/** Records that a node which was unreachable has reported the role `master`, if clients are waiting for that node. */
-export function recordReturn(topology: Topology, address: NodeAddress, now: number): Topology {
-  const isAwaited = topology.master === undefined || sameAddress(topology.master, address);
-  return isAwaited && !topology.settings.standalone ? { ...topology, returnedAt: now } : topology;
+/** The state of the outage once `to` is the master. That node may have just returned from an outage of its own. */
+export function outageAfterMove(
+  topology: Topology,
+  to: NodeAddress,
+): Pick<Topology, 'returnedAt' | 'wasReportedDown'> {
+  const role = topology.roles.get(addressKey(to));
+  // A promotion closes connections, so a poll that fails just before it is no outage.
+  const returnedAt =
+    role?.hasReturned && role.since !== topology.failover?.promotedAt ? role.since : undefined;
+  // The first discovery does not end an outage.
+  if (topology.master === undefined) return { returnedAt, wasReportedDown: topology.wasReportedDown };
+  const isReportedDown = reportsOfMaster({ ...topology, master: to }).some(([, one]) => one.isMasterDown);
+  return { returnedAt, wasReportedDown: returnedAt !== undefined && isReportedDown };
 }
 
 /** Clears `returnedAt` once the sentinels have reconnected to the master, or the hold for them has timed out. */
@@ -44,7 +53,7 @@ export function awaitSentinels(topology: Topology, now: number, emit: (change: C
   // A hang reaches all sentinels alike. If only a few miss the same process, they are cut off themselves.
   const areFew =
     isSameProcess && awaited.length * 2 < reports.length && !awaited.some(([, one]) => one.leading);
-  if (awaited.length === 0 || areFew || settings.holdTimeoutMs === undefined)
+  if (awaited.length === 0 || areFew || settings.holdTimeoutMs === undefined || settings.standalone)
     return endOutage({ ...topology, returnedAt: undefined });
   for (const [sentinel, { askedAt }] of awaited)
     if (now === returnedAt || now >= askedAt + maxReportAgeMs) emit({ type: 'ask', sentinel });

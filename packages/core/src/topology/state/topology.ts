@@ -212,6 +212,8 @@ export type RoleReport = (NodeRole | Unreachable) & {
   readonly roundTripMs?: number | undefined;
   readonly at: number;
   readonly since: number;
+  /** Whether the node is a master that was unreachable until `since`. */
+  readonly hasReturned?: boolean;
   /** `undefined` until `INFO` has shown the node as a master. */
   readonly lastWrite?: LastWrite | undefined;
   /** From the last reply that included `INFO`. */
