@@ -115,6 +115,18 @@ cases('a master that returns from an outage', [
     actions: [start, '100 hold failover', '200 move A→B announcement'],
   },
   {
+    title: 'does not wait for the leader that has promoted it',
+    history: [
+      ...restarted,
+      [
+        3010,
+        reports('s1', A, 1, { isMasterDown: true, failover: { stage: 'promoted', candidate: A } }),
+        ...allReport.slice(1),
+      ],
+    ],
+    actions: [...held, '3010 release confirmed'],
+  },
+  {
     title: 'is not held if no sentinel is reachable',
     history: [...outage, [2900, ...threeSentinels.map((one) => lost(one))], [3000, runs('second')]],
     actions: [start, '3000 reconnect'],

@@ -46,7 +46,8 @@ export function awaitSentinels(topology: Topology, now: number, emit: (change: C
   // If the same process is back, this client may only have lost its own connection, and earlier reports still count.
   const isSameProcess = masterInstance?.runId !== undefined && masterInstance.since < returnedAt;
   const validSince = isSameProcess ? -Infinity : returnedAt;
-  const reports = reportsOfMaster(topology);
+  // A leader that has promoted this node still reports the state of its predecessor.
+  const reports = reportsOfMaster(topology).filter(([, one]) => one.failover?.stage !== 'promoted');
   const awaited = reports.filter(
     ([, one]) => one.askedAt < validSince || one.isMasterDown || one.isMasterUnresponsive || one.leading,
   );
