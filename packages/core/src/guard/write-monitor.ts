@@ -29,8 +29,8 @@ export class WriteMonitor {
 /** If two polls show a new write, returns a position that every snapshot with that write has reached. */
 export function writeBetween(last: Replication, next: Replication): ReplicationPosition | undefined {
   if (!last.history || last.history.id !== next.history?.id || !next.changes) return undefined;
-  if (savedAt(next) !== savedAt(last)) return next.history;
-  // A BGSAVE in progress may have the write, so it is only certain to follow the last poll.
+  // A BGSAVE in progress may have the write, although its snapshot precedes the offset of this poll.
+  if (savedAt(next) !== savedAt(last)) return next.isSaving ? undefined : next.history;
   return next.changes === last.changes ? undefined : { ...last.history, offset: last.history.offset + 1 };
 }
 

@@ -25,6 +25,8 @@ export interface Replication extends WriteCounters {
   readonly before?: ReplicationPosition;
   /** Whether `min-replicas-to-write` is set. */
   readonly wantsReplicas?: boolean;
+  /** A `BGSAVE` is in progress. */
+  readonly isSaving?: true;
   /** Unlike the list in `ROLE`, this includes the replicas that are still synchronizing. */
   readonly connectedReplicas?: number;
 }
@@ -85,6 +87,7 @@ export function parseReplication(info: string): Replication {
     ...(changes >= 0 && { changes }),
     ...(snapshot && { snapshot }),
     ...(writeCalls !== undefined && { writeCalls }),
+    ...(fields.get('rdb_bgsave_in_progress') === '1' && { isSaving: true }),
     ...(before && { before }),
     wantsReplicas: fields.has('min_slaves_good_slaves'),
     connectedReplicas: toNumber(fields.get('connected_slaves')),
