@@ -247,7 +247,7 @@ function move(
     ...topology.formerMasters,
     ...(topology.master ? [{ address: topology.master, since: now }] : []),
   ];
-  const outage = outageAfterMove(topology, to);
+  const outage = outageAfterMove(topology, to, now);
   const moved: Topology = {
     ...topology,
     master: to,

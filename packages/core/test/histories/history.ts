@@ -69,6 +69,7 @@ interface ReportFields {
   readonly leading?: boolean;
   readonly isMasterDown?: boolean;
   readonly isMasterUnresponsive?: true;
+  readonly quorum?: number;
   readonly masterAgeMs?: number;
   readonly failover?: { readonly stage: FailoverStage; readonly candidate: NodeAddress };
   readonly of?: readonly string[];
@@ -102,6 +103,7 @@ export const reports =
       isMasterDown: fields.isMasterDown ?? false,
       ...(fields.masterAgeMs !== undefined && { masterAgeMs: fields.masterAgeMs }),
       ...(fields.isMasterUnresponsive && { isMasterUnresponsive: true }),
+      quorum: fields.quorum ?? 2,
       leading: fields.leading ?? fields.failover !== undefined,
       failover: fields.failover,
       replicas: fields.replicas ?? [],

@@ -3,6 +3,7 @@ import { step } from '../../src/topology/decisions.ts';
 import {
   A,
   B,
+  aborted,
   cases,
   connected,
   isDown,
@@ -98,6 +99,26 @@ cases('a master that returns from an outage', [
     title: 'is not held in that case for one sentinel that is cut off',
     history: [...outage, [110, disconnected], [3000, runs('first')]],
     actions: [start],
+  },
+  {
+    title: 'is held for that sentinel if its quorum is 1',
+    history: [
+      ...outage,
+      [110, reports('s3', A, 1, { isMasterUnresponsive: true, quorum: 1 })],
+      [3000, runs('first')],
+    ],
+    actions: [start, '3000 hold failover'],
+  },
+  {
+    title: 'is not held again when traffic moves back to it much later',
+    history: [
+      ...outage,
+      [3000, runs('first')],
+      [9000, disconnected, stage('s1', 'selected', B)],
+      [9100, stage('s1', 'waiting', B), isMaster(B)],
+      [9200, aborted('s1'), runs('first')],
+    ],
+    actions: [start, '9000 hold failover', '9100 move A→B promotion', '9200 move B→A undone'],
   },
   {
     title: 'stays held if a client reports a failed connection',

@@ -206,6 +206,7 @@ function reportOf(sentinel: Sentinel): Report {
     configEpoch,
     isMasterDown: sentinel.watchedMaster.isDown,
     ...(!sentinel.watchedMaster.isResponsive && { isMasterUnresponsive: true }),
+    quorum: world.quorum,
     leading: failover !== undefined,
     failover: failover?.stage && { stage: failover.stage, candidate: world.node(failover.candidate).address },
     replicas: sentinel.replicas().map(({ address, isUp, linkDownMs, offset, priority }) => ({

@@ -25,11 +25,12 @@ export function beginOutage(topology: Topology, now: number, sentinel?: string):
 export function outageAfterMove(
   topology: Topology,
   to: NodeAddress,
+  now: number,
 ): Pick<Topology, 'returnedAt' | 'wasReportedDown'> {
   const role = topology.roles.get(addressKey(to));
+  const isRecent = role?.hasReturned && now < role.since + (topology.settings.holdTimeoutMs ?? 0);
   // A promotion closes connections, so a poll that fails just before it is no outage.
-  const returnedAt =
-    role?.hasReturned && role.since !== topology.failover?.promotedAt ? role.since : undefined;
+  const returnedAt = isRecent && role.since !== topology.failover?.promotedAt ? role.since : undefined;
   // The first discovery does not end an outage.
   if (topology.master === undefined) return { returnedAt, wasReportedDown: topology.wasReportedDown };
   const isReportedDown = reportsOfMaster({ ...topology, master: to }).some(([, one]) => one.isMasterDown);
@@ -51,9 +52,9 @@ export function awaitSentinels(topology: Topology, now: number, emit: (change: C
   const awaited = reports.filter(
     ([, one]) => one.askedAt < validSince || one.isMasterDown || one.isMasterUnresponsive || one.leading,
   );
-  // A hang reaches all sentinels alike. If only a few miss the same process, they are cut off themselves.
+  // Sentinels that miss the same process may be cut off themselves. Below their quorum, they cannot replace it.
   const areFew =
-    isSameProcess && awaited.length * 2 < reports.length && !awaited.some(([, one]) => one.leading);
+    isSameProcess && awaited.every(([, { leading, quorum = 1 }]) => !leading && awaited.length < quorum);
   if (awaited.length === 0 || areFew || settings.holdTimeoutMs === undefined || settings.standalone)
     return endOutage({ ...topology, returnedAt: undefined });
   for (const [sentinel, { askedAt }] of awaited)

@@ -369,3 +369,14 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     expect(report({ address: [] }).master).toBeUndefined();
   });
 });
+
+it.each([
+  ['flags master,disconnected', 'isMasterUnresponsive', true],
+  ['flags master last-ping-sent 700', 'isMasterUnresponsive', true],
+  ['flags master last-ping-sent 0', 'isMasterUnresponsive', undefined],
+  ['config-epoch 1 role-reported-time 900', 'masterAgeMs', 900],
+  ['config-epoch 0 role-reported-time 900', 'masterAgeMs', undefined],
+  ['quorum 2', 'quorum', 2],
+] as const)('a master with `%s` is reported with %s: %s', (row, field, value) => {
+  expect(parseReport([[A.host, `${A.port}`], row.split(' ')])[field]).toBe(value);
+});

@@ -68,6 +68,8 @@ export interface Report {
   readonly isMasterDown?: boolean;
   /** This sentinel has no connection to the master, or no reply to its last `PING`. */
   readonly isMasterUnresponsive?: true;
+  /** How many sentinels must mark the master as down before this one starts a failover. */
+  readonly quorum?: number;
   /** The time since this sentinel switched to the master, or restarted. `undefined` if there was never a failover. */
   readonly masterAgeMs?: number;
   /** Whether this sentinel is leading a failover. */
@@ -116,6 +118,7 @@ export function parseReport(replies: readonly (Reply | undefined)[]): Report {
     ...(configEpoch > 0 && age !== undefined && { masterAgeMs: toNumber(age) }),
     ...(row.has('flags') && { isMasterDown: isDown(row) }),
     ...(isUnresponsive && { isMasterUnresponsive: true }),
+    ...(row.has('quorum') && { quorum: toNumber(row.get('quorum')) }),
     leading: flagsOf(row).has('failover_in_progress'),
     ...(flagsOf(row).has('coordinated_failover') && { isCoordinated: true }),
     failover: failoverIn(row, replicaRows),
