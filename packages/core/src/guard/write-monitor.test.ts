@@ -23,7 +23,7 @@ it.each([
   ['a write and the start of a snapshot', 101, { changes: 2, saves: 2 }],
   ['a complete snapshot', undefined, { changes: 0, savedAt: 11, saves: 2 }],
   ['a snapshot and then a write', 200, { savedAt: 11, saves: 2 }],
-  ['a write between two snapshots', undefined, { savedAt: 11, saves: 3, saving: 1 }],
+  ['a write between two snapshots', 100, { savedAt: 11, saves: 3, saving: 1 }],
   ['a restart and a write', undefined, { id: 'b', changes: 2, savedAt: 11 }],
 ])('with %s between the offsets 100 and 200, a snapshot must reach %s', (_, offset, fields) => {
   expect(writeBetween(poll(100), poll(200, fields))?.offset).toBe(offset);

@@ -29,8 +29,8 @@ export class WriteMonitor {
 /** If two polls show a new write, returns a position that every snapshot with that write has reached. */
 export function writeBetween(last: Replication, next: Replication): ReplicationPosition | undefined {
   if (!last.history || last.history.id !== next.history?.id || !next.changes) return undefined;
-  // A BGSAVE in progress may have the write, although its snapshot precedes the offset of this poll.
-  if (savedAt(next) !== savedAt(last)) return next.isSaving ? undefined : next.history;
+  // A BGSAVE in progress may have the write. It began after the last poll, but can precede the offset of this one.
+  if (savedAt(next) !== savedAt(last)) return next.isSaving ? last.history : next.history;
   return next.changes === last.changes ? undefined : { ...last.history, offset: last.history.offset + 1 };
 }
 
