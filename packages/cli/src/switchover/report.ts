@@ -129,7 +129,7 @@ function headline(verdict: Verdict, from: string, to: string, colors: Output['co
       return colors.green(`Switched: ${to} is the master. No acknowledged write was lost.`);
     case 'switched-with-trouble':
       return colors.yellow(
-        `Switched: ${to} is the master. No acknowledged write was lost, but a step failed (see above).`,
+        `Switched to ${to}, but a step failed (see above). Check the deployment with "switchmaster doctor".`,
       );
     case 'rolled-back':
       return colors.yellow(`Rolled back: ${from} was not replaced by this switchover.`);
