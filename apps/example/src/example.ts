@@ -20,7 +20,7 @@ export interface ExampleOptions {
   readonly rate: number;
   /** Whether to start the baseline lanes, which use the libraries' built-in Sentinel support. */
   readonly baselines: boolean;
-  /** The sentinels' `down-after-milliseconds`. Default: that of `startCluster()`. */
+  /** The sentinels' `down-after-milliseconds`. Default: 1000. */
   readonly downAfterMs?: number;
 }
 
@@ -33,13 +33,16 @@ export interface Example extends AsyncDisposable {
 /** Sentinels wait twice this long between failovers. It is short so that faults can be repeated quickly. */
 const failoverTimeoutMs = 3000;
 
+/** The startup stalls this process, which also runs the cluster's proxies. That must not cause a failover. */
+const startupDownAfterMs = 30_000;
+
 const clientMain = fileURLToPath(new URL('../client/main.ts', import.meta.url));
 const publicFolder = fileURLToPath(new URL('../public', import.meta.url));
 const uPlotFolder = dirname(createRequire(import.meta.url).resolve('uplot/dist/uPlot.min.css'));
 
 /** Starts the cluster and the application, and resolves when all lanes are connected. */
 export async function startExample(options: ExampleOptions): Promise<Example> {
-  const { replicas, downAfterMs } = options;
+  const { replicas, downAfterMs = 1000 } = options;
   const cluster = await startCluster({
     replicas,
     downAfterMs,
@@ -53,15 +56,22 @@ export async function startExample(options: ExampleOptions): Promise<Example> {
     await cluster.stop();
   };
   try {
+    await setDownAfter(cluster, startupDownAfterMs);
     app = await createApp(cluster);
     await app.listen(options.port, options.host);
     const url = await app.getUrl();
     await app.get(LoadGenerator).start({ url, baselines: options.baselines, ratePerSecond: options.rate });
+    await setDownAfter(cluster, downAfterMs);
     return { url, app, cluster, [Symbol.asyncDispose]: stop };
   } catch (error) {
     await stop();
     throw error;
   }
+}
+
+async function setDownAfter({ name, sentinelHandles }: Cluster, ms: number): Promise<void> {
+  for (const sentinel of sentinelHandles)
+    await sentinel.command('SENTINEL', 'SET', name, 'down-after-milliseconds', ms);
 }
 
 async function createApp(cluster: Cluster): Promise<NestExpressApplication> {
