@@ -133,6 +133,10 @@ describe('tracking a failover from events', () => {
 
   test.each<[string, readonly WatchEvent[]]>([
     ['no event', []],
+    [
+      'the hold after a quick restart',
+      [{ type: 'hold', at: 100, name: 'm', reason: 'failover', master: a, candidate: undefined }],
+    ],
     ['a replica that is down', [event(100, '+sdown', replica)]],
     [
       'a failover of another master name',

@@ -99,8 +99,10 @@ const failoverHoldReasons: ReadonlySet<HoldReason> = new Set<HoldReason>([
 
 function followHold(
   failover: Failover | undefined,
-  { reason, master, at }: Extract<WatchEvent, { type: 'hold' }>,
+  { reason, master, candidate, at }: Extract<WatchEvent, { type: 'hold' }>,
 ): Failover | undefined {
+  // A master that returns from an outage is held with the same reason, even if no failover follows.
+  if (reason === 'failover' && !candidate && failover?.state !== 'under-way') return failover;
   return failoverHoldReasons.has(reason)
     ? recordPhases(failover, at, { hold: at }, formatAddress(master))
     : failover;
