@@ -1,0 +1,16 @@
+import { createColors } from 'picocolors';
+import { expect, test } from 'vitest';
+import type { Output } from '../output.ts';
+import { conclusion } from './report.ts';
+import type { Verdict } from './state-machine.ts';
+
+const output = { colors: createColors(false) } as Output;
+
+test.each<[Verdict, boolean]>([
+  ['switched', true],
+  ['switched-with-trouble', false],
+  ['unfinished', false],
+])('the verdict %s says that no write was lost: %s', (verdict, expected) => {
+  const text = conclusion({ verdict, from: 'a:1', to: 'b:2', pausedMs: 5, steps: [] }, output);
+  expect(text.includes('No acknowledged write was lost')).toBe(expected);
+});
