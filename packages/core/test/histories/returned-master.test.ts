@@ -28,6 +28,10 @@ const allReport = threeSentinels.map((one) => reports(one, A));
 const disconnected = reports('s3', A, 1, { isMasterUnresponsive: true });
 const outage: History = [...settled, [10, runs('first')], [100, isDown(A)]];
 const restarted: History = [...outage, [3000, runs('second')]];
+const startedWith = (fields: Parameters<typeof reports>[3]): History => [
+  [0, ...threeSentinels.map(connected), ...allReport, reports('s3', A, 1, fields)],
+  [10, isMaster(A)],
+];
 const held = [start, '3000 reconnect', '3000 hold failover'];
 
 cases('a master that returns from an outage', [
@@ -64,6 +68,21 @@ cases('a master that returns from an outage', [
       [950, ...allReport],
     ],
     actions: ['900 start A', '900 hold failover', '950 release confirmed'],
+  },
+  {
+    title: 'is held by a resolver that started after the outage, while a sentinel tries to replace it',
+    history: [...startedWith({ isMasterDown: true, leading: true }), [1500, ...allReport]],
+    actions: ['10 start A', '10 hold failover', '1500 release confirmed'],
+  },
+  {
+    title: 'is not held at the start for a sentinel that only reports it as down',
+    history: startedWith({ isMasterDown: true }),
+    actions: ['10 start A'],
+  },
+  {
+    title: 'is not held at the start for the leader that has promoted it',
+    history: startedWith({ isMasterDown: true, failover: { stage: 'promoted', candidate: A } }),
+    actions: ['10 start A'],
   },
   {
     title: 'is held if traffic had not moved to it yet, and no early move takes its queue',

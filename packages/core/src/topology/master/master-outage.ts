@@ -31,10 +31,12 @@ export function outageAfterMove(
   const isRecent = role?.hasReturned && now < role.since + (topology.settings.holdTimeoutMs ?? 0);
   // A promotion closes connections, so a poll that fails just before it is no outage.
   const returnedAt = isRecent && role.since !== topology.failover?.promotedAt ? role.since : undefined;
-  // The first discovery does not end an outage.
-  if (topology.master === undefined) return { returnedAt, wasReportedDown: topology.wasReportedDown };
-  const isReportedDown = reportsOfMaster({ ...topology, master: to }).some(([, one]) => one.isMasterDown);
-  return { returnedAt, wasReportedDown: returnedAt !== undefined && isReportedDown };
+  const downReports = reportsOfMaster({ ...topology, master: to }).filter(([, one]) => one.isMasterDown);
+  if (topology.master)
+    return { returnedAt, wasReportedDown: returnedAt !== undefined && downReports.length > 0 };
+  // The first discovery does not end an outage, even if this process has started too late to see the master down.
+  const isBeingReplaced = downReports.some(([, one]) => one.leading && one.failover?.stage !== 'promoted');
+  return { returnedAt: isBeingReplaced ? now : returnedAt, wasReportedDown: topology.wasReportedDown };
 }
 
 /** Clears `returnedAt` once the sentinels have reconnected to the master, or the hold for them has timed out. */
