@@ -36,6 +36,7 @@ import { pollTargets } from './polling/poll-targets.ts';
 import { phasesAtMove, promotionOf } from './loss/promotion.ts';
 import { record, resumeFailover } from './observations.ts';
 import { reportRestart, restartReportDueAt } from './loss/restart.ts';
+import { trackSupersededPromotion } from './master/superseded-promotion.ts';
 import { detectPromotion, trackPromotion } from './master/unannounced-promotion.ts';
 
 /*
@@ -108,9 +109,9 @@ const followAnnouncement: Rule = (topology, now, emit) => {
 /** Follows a manual `REPLICAOF` that bypassed the sentinels: the demoted node reports its new master. */
 const followDemotion: Rule = (topology, now, emit) => {
   const successor = successorOf(topology);
-  return successor && hasFreshMasterRole(topology, successor, now)
-    ? move(topology, successor, 'demotion', undefined, now, emit)
-    : topology;
+  if (successor === undefined || !hasFreshMasterRole(topology, successor, now)) return topology;
+  if (topology.superseded && sameAddress(topology.superseded.candidate, successor)) return topology;
+  return move(topology, successor, 'demotion', undefined, now, emit);
 };
 
 const moveRules: readonly Rule[] = [followPromotion, followAnnouncement, followDemotion];
@@ -210,6 +211,7 @@ const updateUnusableReadNodes: Rule = (topology, now) => {
 const rules: readonly Rule[] = [
   confirmProvisional,
   undoProvisional,
+  trackSupersededPromotion,
   followNewMaster,
   expireFailover,
   expireFailoverStart,

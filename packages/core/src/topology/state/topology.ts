@@ -318,6 +318,8 @@ export interface Topology {
   readonly formerMasters: readonly FormerMaster[];
   /** A node whose promotion was undone. It becomes a candidate again only if a leader selects it again. */
   readonly abandoned: NodeAddress | undefined;
+  /** A node that was promoted under a lower config epoch than the master, and when its leader last reported that. */
+  readonly superseded: { readonly candidate: NodeAddress; readonly reportedAt: number } | undefined;
   readonly minority: boolean;
   readonly phases: FailoverPhases;
   /** The nodes that clients with `role: 'replica'` read from. */
@@ -358,6 +360,7 @@ export function emptyTopology(settings: Settings, now: number): Topology {
     promotableReplicas: 0,
     formerMasters: [],
     abandoned: undefined,
+    superseded: undefined,
     minority: false,
     phases: {},
     readers: [],
