@@ -70,6 +70,7 @@ interface ReportFields {
   readonly isMasterDown?: boolean;
   readonly isMasterUnresponsive?: true;
   readonly quorum?: number;
+  readonly masterDownMs?: number;
   readonly masterAgeMs?: number;
   readonly failover?: { readonly stage: FailoverStage; readonly candidate: NodeAddress };
   readonly of?: readonly string[];
@@ -101,6 +102,7 @@ export const reports =
       master,
       configEpoch,
       isMasterDown: fields.isMasterDown ?? false,
+      ...(fields.masterDownMs !== undefined && { masterDownMs: fields.masterDownMs }),
       ...(fields.masterAgeMs !== undefined && { masterAgeMs: fields.masterAgeMs }),
       ...(fields.isMasterUnresponsive && { isMasterUnresponsive: true }),
       quorum: fields.quorum ?? 2,

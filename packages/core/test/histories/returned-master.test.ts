@@ -75,8 +75,18 @@ cases('a master that returns from an outage', [
     actions: ['10 start A', '10 hold failover', '1500 release confirmed'],
   },
   {
-    title: 'is not held at the start for a sentinel that only reports it as down',
-    history: startedWith({ isMasterDown: true }),
+    title: 'is held at the start if a quorum has just marked it as down',
+    history: startedWith({ isMasterDown: true, masterDownMs: 40, quorum: 1 }),
+    actions: ['10 start A', '10 hold failover'],
+  },
+  {
+    title: 'is not held at the start if a quorum has long done so, and not replaced it',
+    history: startedWith({ isMasterDown: true, masterDownMs: 60_000, quorum: 1 }),
+    actions: ['10 start A'],
+  },
+  {
+    title: 'is not held at the start for fewer sentinels than the quorum',
+    history: startedWith({ isMasterDown: true, masterDownMs: 40 }),
     actions: ['10 start A'],
   },
   {

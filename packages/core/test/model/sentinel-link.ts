@@ -201,10 +201,12 @@ const gone = new Error('gone');
 
 function reportOf(sentinel: Sentinel): Report {
   const { world, namedMaster, configEpoch, failover, peers, nodes } = sentinel;
+  const { downSince } = sentinel.watchedMaster;
   return {
     master: world.node(namedMaster).address,
     configEpoch,
     isMasterDown: sentinel.watchedMaster.isDown,
+    ...(downSince !== undefined && { masterDownMs: sentinel.now - downSince }),
     ...(!sentinel.watchedMaster.isResponsive && { isMasterUnresponsive: true }),
     quorum: world.quorum,
     leading: failover !== undefined,

@@ -1,4 +1,5 @@
 import { addressKey, type NodeAddress } from '../../address.ts';
+import type { Report } from '../replies/sentinel-messages.ts';
 import { currentPhases, isMaster } from '../state/selectors.ts';
 import type { Change, Topology } from '../state/topology.ts';
 import { reportingSentinels } from '../state/consensus.ts';
@@ -10,6 +11,9 @@ import { reportingSentinels } from '../state/consensus.ts';
 
 /** Sentinels publish no event when they reconnect, so they are polled. */
 const maxReportAgeMs = 50;
+
+/** Sentinels query each other once a second, so a failover starts within this time of a quorum's `+sdown`. */
+const failoverStartMs = 2000;
 
 /** Records that the master is down. `sentinel` is the one that has published `+sdown` or `+odown`, if any. */
 export function beginOutage(topology: Topology, now: number, sentinel?: string): Topology {
@@ -31,12 +35,23 @@ export function outageAfterMove(
   const isRecent = role?.hasReturned && now < role.since + (topology.settings.holdTimeoutMs ?? 0);
   // A promotion closes connections, so a poll that fails just before it is no outage.
   const returnedAt = isRecent && role.since !== topology.failover?.promotedAt ? role.since : undefined;
-  const downReports = reportsOfMaster({ ...topology, master: to }).filter(([, one]) => one.isMasterDown);
+  const downReports = reportsOfMaster({ ...topology, master: to })
+    .map(([, report]) => report)
+    .filter(({ isMasterDown }) => isMasterDown);
   if (topology.master)
     return { returnedAt, wasReportedDown: returnedAt !== undefined && downReports.length > 0 };
   // The first discovery does not end an outage, even if this process has started too late to see the master down.
-  const isBeingReplaced = downReports.some(([, one]) => one.leading && one.failover?.stage !== 'promoted');
-  return { returnedAt: isBeingReplaced ? now : returnedAt, wasReportedDown: topology.wasReportedDown };
+  const { wasReportedDown } = topology;
+  return { returnedAt: isFailoverImminent(downReports) ? now : returnedAt, wasReportedDown };
+}
+
+/** Sentinels that cannot log in to the master report it as down forever, which must not delay every start. */
+function isFailoverImminent(downReports: readonly Report[]): boolean {
+  const reports = downReports.filter(({ failover }) => failover?.stage !== 'promoted');
+  return reports.some(
+    ({ leading, quorum = 1, masterDownMs = Infinity }) =>
+      leading || (reports.length >= quorum && masterDownMs < failoverStartMs),
+  );
 }
 
 /** Clears `returnedAt` once the sentinels have reconnected to the master, or the hold for them has timed out. */

@@ -376,6 +376,7 @@ it.each([
   ['flags master last-ping-sent 0', 'isMasterUnresponsive', undefined],
   ['config-epoch 1 role-reported-time 900', 'masterAgeMs', 900],
   ['config-epoch 0 role-reported-time 900', 'masterAgeMs', undefined],
+  ['flags master,s_down s-down-time 40', 'masterDownMs', 40],
   ['quorum 2', 'quorum', 2],
 ] as const)('a master with `%s` is reported with %s: %s', (row, field, value) => {
   expect(parseReport([[A.host, `${A.port}`], row.split(' ')])[field]).toBe(value);

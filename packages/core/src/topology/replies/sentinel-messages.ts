@@ -66,6 +66,8 @@ export interface Report {
   readonly configEpoch: number;
   /** Whether this sentinel has marked the master as down. `undefined` if `SENTINEL MASTER` is denied. */
   readonly isMasterDown?: boolean;
+  /** The time since it has done so. */
+  readonly masterDownMs?: number;
   /** This sentinel has no connection to the master, or no reply to its last `PING`. */
   readonly isMasterUnresponsive?: true;
   /** How many sentinels must mark the master as down before this one starts a failover. */
@@ -117,6 +119,7 @@ export function parseReport(replies: readonly (Reply | undefined)[]): Report {
     configEpoch,
     ...(configEpoch > 0 && age !== undefined && { masterAgeMs: toNumber(age) }),
     ...(row.has('flags') && { isMasterDown: isDown(row) }),
+    ...(row.has('s-down-time') && { masterDownMs: toNumber(row.get('s-down-time')) }),
     ...(isUnresponsive && { isMasterUnresponsive: true }),
     ...(row.has('quorum') && { quorum: toNumber(row.get('quorum')) }),
     leading: flagsOf(row).has('failover_in_progress'),
