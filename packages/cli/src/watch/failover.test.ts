@@ -94,6 +94,15 @@ const rows: readonly [title: string, history: readonly WatchEvent[], expected: P
     { startedAt: 250, state: 'done', times: { promoted: 250, moved: 260, announced: 900 } },
   ],
   [
+    'a hold before the election is added at the move',
+    [
+      { ...held, at: 40, candidate: undefined },
+      event(100, '+elected-leader', master),
+      { ...moved, phases: { heldAt: 40 } },
+    ],
+    { startedAt: 40, times: { hold: 40, elected: 100 } },
+  ],
+  [
     'joining midway, the announcement and the release complete it',
     [
       event(900, '+switch-master', 'm 10.0.0.1 1 10.0.0.2 2'),

@@ -115,6 +115,7 @@ function followSwitch(
   if (!from) return failover;
   const times = {
     ...(seen.downAt !== undefined && { down: seen.downAt }),
+    ...(seen.heldAt !== undefined && { hold: seen.heldAt }),
     ...(seen.promotedAt !== undefined && { promoted: seen.promotedAt }),
     moved: at,
   };
