@@ -71,7 +71,7 @@ cases('a master that returns from an outage', [
   },
   {
     title: 'is held by a resolver that started after the outage, while a sentinel tries to replace it',
-    history: [...startedWith({ isMasterDown: true, leading: true, quorum: 1 }), [1500, ...allReport]],
+    history: [...startedWith({ isMasterDown: true, leading: true }), [1500, ...allReport]],
     actions: ['10 start A', '10 hold failover', '1500 release confirmed'],
   },
   {
@@ -86,12 +86,12 @@ cases('a master that returns from an outage', [
   },
   {
     title: 'is not held at the start for fewer sentinels than the quorum',
-    history: startedWith({ isMasterDown: true, masterDownMs: 40, leading: true }),
+    history: startedWith({ isMasterDown: true, masterDownMs: 40 }),
     actions: ['10 start A'],
   },
   {
     title: 'is not held at the start for the leader that has promoted it',
-    history: startedWith({ isMasterDown: true, quorum: 1, failover: { stage: 'promoted', candidate: A } }),
+    history: startedWith({ isMasterDown: true, failover: { stage: 'promoted', candidate: A } }),
     actions: ['10 start A'],
   },
   {

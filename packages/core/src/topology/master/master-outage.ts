@@ -50,7 +50,7 @@ function isFailoverImminent(downReports: readonly Report[]): boolean {
   const reports = downReports.filter(({ failover }) => failover?.stage !== 'promoted');
   return reports.some(
     ({ leading, quorum = 1, masterDownMs = Infinity }) =>
-      reports.length >= quorum && (leading || masterDownMs < failoverStartMs),
+      leading || (reports.length >= quorum && masterDownMs < failoverStartMs),
   );
 }
 
