@@ -194,3 +194,7 @@ test('only the sentinels that have not reconnected are polled', () => {
   expect(step(end, tick(3020), 3020)[1]).toEqual([]);
   expect(step(end, tick(3110), 3110)[1]).toEqual([{ type: 'ask', sentinel: keyOf('s3') }]);
 });
+
+test('its hold is not a phase of a later failover', () => {
+  expect(runHistory([...restarted, [3010, ...allReport]]).end.phases).toEqual({});
+});

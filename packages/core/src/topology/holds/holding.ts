@@ -1,6 +1,6 @@
 import type { HoldReason, ReleaseReason } from '../state/follower.ts';
 import { currentPhases, isPromotionSent } from '../state/selectors.ts';
-import type { Change, Hold, HoldCause, HoldKind, Topology } from '../state/topology.ts';
+import type { Change, FailoverPhases, Hold, HoldCause, HoldKind, Topology } from '../state/topology.ts';
 import { currentHoldCauses, wasHeldFor } from './hold-causes.ts';
 
 /*
@@ -29,7 +29,7 @@ export function holdOrRelease(topology: Topology, now: number, emit: Emit): Topo
         master,
         heldMs: now - hold.heldSince,
       });
-    return { ...next, hold: undefined };
+    return { ...next, hold: undefined, phases: phasesWithoutHold(topology, causes) };
   }
   const awaitsPromotion = active.some(({ kind }) => promotionKinds.has(kind));
   const reportAt = reportLongHold(topology, cause, now, emit);
@@ -40,6 +40,12 @@ export function holdOrRelease(topology: Topology, now: number, emit: Emit): Topo
   return cause.kind === 'few-replicas' || reasonOf(cause) === 'leader-lost'
     ? held
     : { ...held, phases: { ...currentPhases(topology), heldAt: now } };
+}
+
+/** A hold whose causes have ended without a move is not a phase of the next failover. */
+function phasesWithoutHold({ phases }: Topology, causes: readonly HoldCause[]): FailoverPhases {
+  const { heldAt, ...others } = phases;
+  return heldAt === undefined || phases.movedAt !== undefined || causes.length > 0 ? phases : others;
 }
 
 /** Reports a hold once, when it outlasts `hold.timeoutMs`. Returns {@link Hold.reportAt}. */
