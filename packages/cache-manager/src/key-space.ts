@@ -38,7 +38,9 @@ export class KeySpace {
     return this.#options.prefixes.ofStore + this.#layout.prefixOf(this.#namespace);
   }
 
-  prefixOf(namespace: string): string {
+  /** Applications delete the keys that they list, so a listing is refused wherever `clear()` is. */
+  prefixToList(namespace?: string): string {
+    assertCanDeleteRanges(this.#options);
     if (!namespace) return this.prefix;
     const { prefixes, keyPrefixSeparator } = this.#options;
     return prefixes.ofStore + this.#layout.prefixOf(parseNamespace(namespace, keyPrefixSeparator));
@@ -72,7 +74,7 @@ export function assertCanDeleteRanges(options: ParsedStoreOptions): void {
 function ignoredPrefixMessage({ prefixes, canDeleteRanges }: ParsedStoreOptions): string {
   const effect = canDeleteRanges
     ? 'applications with the same namespace share their entries'
-    : 'keys() lists the keys of other applications, and clear() and deleteByPattern() refuse to run';
+    : 'keys(), iterator(), clear() and deleteByPattern() would include the keys of other applications, and refuse to run';
   return (
     `This client does not add its \`keyPrefix\` to the cache's keys, so ${effect}. ` +
     `Set \`keyPrefix: '${prefixes.ignored}'\` on the store. To keep the current keys instead, pass a client without a prefix.`

@@ -202,14 +202,16 @@ export class SwitchmasterStore {
   /**
    * Lists the keys that match a Redis glob pattern, without the namespace and in no particular order. It scans the whole
    * database with `SCAN`. If Redis fails, the list is incomplete and an `error` event is emitted.
+   *
+   * @throws SwitchmasterError `INVALID_OPTION` if the layout has no namespaces, and the client's `keyPrefix` is not applied.
    */
   async keys(pattern: string = '*'): Promise<string[]> {
-    return await listKeys(this.#backends.useForRead(), this.#prefix, pattern);
+    return await listKeys(this.#backends.useForRead(), this.#keySpace.prefixToList(), pattern);
   }
 
   /** Iterates over the entries of a namespace. If it may have skipped any, it ends with an `error` event. */
   async *iterator(namespace: string = this.namespace): AsyncGenerator<[string, string], void> {
-    yield* listEntries(() => this.#backends.useForRead(), this.#keySpace.prefixOf(namespace));
+    yield* listEntries(() => this.#backends.useForRead(), this.#keySpace.prefixToList(namespace));
   }
 
   /**

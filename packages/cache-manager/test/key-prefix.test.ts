@@ -38,6 +38,18 @@ it('refuses to delete ranges that only an ignored prefix would limit, and warns 
   expect([await master.keys(), master.warnings.length]).toEqual([['foreign'], 1]);
 });
 
+it.each(['json', 'no-namespace'] as const)(
+  'refuses to list foreign keys in the layout %s',
+  async (layout) => {
+    await master.node.command('SET', 'foreign', '1');
+    const client = autoDisconnect(new Valkey(master.url, prefixed));
+    const keyv = autoDisconnect(createStore(master.options({ client, layout })));
+    const fix = "Set `keyPrefix: 'p:'` on the store";
+    await expect((keyv.store as SwitchmasterStore).keys('f*')).rejects.toThrow(fix);
+    await expect(keyv.iterator?.(undefined).next()).rejects.toThrow(fix);
+  },
+);
+
 it.each([undefined, 'p:'])(
   'a full journal spares foreign keys, with the store prefix %s',
   async (keyPrefix) => {
