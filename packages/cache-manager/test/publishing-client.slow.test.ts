@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { createResolver } from '@switchmaster/core';
 import { createRedis } from '@switchmaster/ioredis';
 import { retryOnStall, startCluster } from '@switchmaster/testing';
@@ -8,17 +9,26 @@ test('a read does not time out behind a message that waits for its subscribers',
   retryOnStall(async () => {
     await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
     const master = await cluster.settled();
-    await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+    const deployment = { name: cluster.name, sentinels: cluster.sentinels };
+    await using resolver = createResolver(deployment);
     const client = createRedis(resolver).on('error', () => {});
-    const cache = createStore({ client, resolver, namespace: 'app', readTimeoutMs: 100 });
-    onTestFinished(() => cache.disconnect().then(() => client.disconnect()));
-    await (cache.store as SwitchmasterStore).ready();
-    await cache.set('key', 'value');
+    onTestFinished(() => client.disconnect());
+    const caches = [resolver, deployment, undefined].map((ofStore) =>
+      createStore({ client, resolver: ofStore, readTimeoutMs: 100, writeTimeoutMs: 20_000 }),
+    );
+    for (const cache of caches) {
+      onTestFinished(() => cache.disconnect());
+      await (cache.store as SwitchmasterStore).ready();
+      await cache.set('key', 'value');
+    }
+    const read = (): Promise<unknown[]> => Promise.all(caches.map((cache) => cache.get('key')));
     await client.wait(1, 0);
-    const moved = new Promise((resolve) => void resolver.on('switch', resolve));
-    await Promise.all([cluster.failover(), moved]);
+    await Promise.all([cluster.failover(), once(client, 'ready')]);
     expect(resolver.topology.master?.port).not.toBe(master.port);
     // The first reply after the move ends the failover's own suspension of the timeouts.
-    await cache.get('key');
-    expect(await Promise.all([client.publish('news', 'hello'), cache.get('key')])).toEqual([0, 'value']);
+    await read();
+    expect(await Promise.all([client.publish('news', 'hello'), read()])).toEqual([
+      0,
+      ['value', 'value', 'value'],
+    ]);
   }));

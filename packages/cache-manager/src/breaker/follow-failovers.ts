@@ -1,5 +1,4 @@
 import type { Follower, HoldReason, Resolver } from '@switchmaster/core';
-import { remainingPublishDelayMs } from '@switchmaster/core/internal';
 import type { LossDetector } from '../journal/loss-detector.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
 import type { BreakerInput } from './breaker.ts';
@@ -22,8 +21,6 @@ export interface FailoverTarget {
 export function followFailovers(resolver: Resolver, target: FailoverTarget): () => void {
   const follower = new StoreFollower(target);
   const unfollow = resolver.follow(follower);
-  // If the application publishes on the store's client, operations wait behind its messages.
-  target.queue.suspendTimeoutsWhile(() => remainingPublishDelayMs(resolver) > 0);
   // A follower joins in a microtask. The resolver then repeats a hold for it, but not `prepare()`.
   queueMicrotask(() => {
     const { phase, candidate } = resolver.topology;

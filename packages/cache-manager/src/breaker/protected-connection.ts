@@ -1,4 +1,5 @@
 import type { Resolver, SwitchmasterError } from '@switchmaster/core';
+import { remainingPublishDelayMs } from '@switchmaster/core/internal';
 import { closed, step, type Breaker, type BreakerInput, type BreakerSettings } from './breaker.ts';
 import type { Connection } from '../redis/client.ts';
 import type { Journal } from '../journal/journal.ts';
@@ -69,6 +70,8 @@ export class ProtectedConnection {
       },
       late: () => this.#dispatch('late'),
     });
+    // Operations wait behind the application's messages on the same client, whose resolver the store may not know.
+    this.queue.suspendTimeoutsWhile(() => remainingPublishDelayMs() > 0);
     this.#replayer = new Replayer({
       ...options,
       queue: this.queue,

@@ -1,6 +1,6 @@
 import { now } from '../clock.ts';
 import { replyCheckFacts } from '../connection/reply-gate.ts';
-import { allowsReads, confirmUntilOf, safeUntilOf } from '../cross-copy.ts';
+import { allowsReads, confirmUntilOf, safeUntilOf, shared } from '../cross-copy.ts';
 import type { Facts, Moves } from '../engine/events.ts';
 import { publishDelayMs } from '../engine/sending/publish-delay.ts';
 import { diagnose } from '../resolver/diagnose.ts';
@@ -17,6 +17,7 @@ type ResolverFacts = Omit<Facts, 'mayWrite'>;
 const reconfigurationMs = 30_000;
 
 const byResolver = new WeakMap<Resolver, ResolverFacts>();
+const lastPlannedMove = shared('planned-move', () => ({ movedAt: -Infinity }));
 
 /** The facts that all streams of a resolver share. Its failovers are counted from the first call. */
 export function factsOf(resolver: Resolver): ResolverFacts {
@@ -25,9 +26,9 @@ export function factsOf(resolver: Resolver): ResolverFacts {
   return facts;
 }
 
-/** For how much longer the resolver's streams may delay a message, and the commands behind it. Usually 0. */
-export function remainingPublishDelayMs(resolver: Resolver): number {
-  const planned = byResolver.get(resolver)?.moves().planned;
+/** For how much longer the streams of `resolver`, or else of the process, may delay a message and the commands behind it. */
+export function remainingPublishDelayMs(resolver?: Resolver): number {
+  const planned = resolver ? byResolver.get(resolver)?.moves().planned : lastPlannedMove;
   return planned ? Math.max(0, planned.movedAt + publishDelayMs - now()) : 0;
 }
 
@@ -62,6 +63,7 @@ function createFacts(resolver: Resolver): ResolverFacts {
       promoted: position && { address: event.to, position },
       planned: downAt === undefined ? { beganAt: Math.min(selectedAt, heldAt), movedAt: at } : undefined,
     };
+    if (moves.planned) lastPlannedMove.movedAt = at;
     if (!keepsCheckedWrites(event))
       moves = { ...moves, lossy: moves.lossy + 1, keptThrough: keptThrough(event) };
   });
