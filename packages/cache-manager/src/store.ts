@@ -1,5 +1,4 @@
-import { randomUUID } from 'node:crypto';
-import { validate } from '@switchmaster/core/internal';
+import { nextId, validate } from '@switchmaster/core/internal';
 import { BackendManager } from './backend-manager.ts';
 import type { Backend } from './backend.ts';
 import type { Breaker } from './breaker/breaker.ts';
@@ -26,10 +25,10 @@ export class SwitchmasterStore {
   /** Keyv 5 enables its iterator only for known dialects. */
   readonly opts: { dialect: string; [name: string]: unknown } = { dialect: 'redis' };
 
-  readonly #id = randomUUID();
   readonly #keySpace: KeySpace;
   readonly #backends: BackendManager;
   readonly #emitter = new StoreEmitter();
+  #id: string | undefined;
   #isUsedByKeyv6 = false;
   #hasReportedTtl = false;
 
@@ -236,7 +235,7 @@ export class SwitchmasterStore {
 
   /** A unique, constant ID. Nest 10 identifies a dynamic module by its serialized options, and merges equal ones. */
   toJSON(): string {
-    return `SwitchmasterStore ${this.#id}`;
+    return `SwitchmasterStore ${(this.#id ??= nextId())}`;
   }
 
   get #reader(): EntryReader {

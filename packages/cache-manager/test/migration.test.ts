@@ -1,6 +1,8 @@
 import KeyvRedis, { createKeyv } from '@keyv/redis';
 import { CACHE_MANAGER, CacheModule, type CacheModuleOptions } from '@nestjs/cache-manager';
 import { Test } from '@nestjs/testing';
+import { createResolver } from '@switchmaster/core';
+import { sentinelConnection } from '@switchmaster/ioredis';
 import type { Cache } from 'cache-manager';
 import { redisStore as ioredisYet } from 'cache-manager-ioredis-yet';
 import { redisStore as redisYet } from 'cache-manager-redis-yet';
@@ -8,7 +10,7 @@ import { caching } from 'cache-manager5';
 import { Keyv } from 'keyv';
 import { createKeyv as createKeyv6 } from 'keyv-redis6';
 import { Keyv as Keyv6 } from 'keyv6';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import {
   createLegacyStore,
   createStore,
@@ -156,4 +158,13 @@ it('every form of a store serializes to a unique and constant value, which Nest 
   for (const store of stores) await store.set('a', '1');
   expect([new Set(before).size, serialize(stores)]).toEqual([stores.length, before]);
   expect(serialize(legacy.map(({ create }) => create))).toEqual(before.slice(0, 2));
+});
+
+it('serialized IDs continue the count of other copies, so that snapshots match in each run', async () => {
+  vi.stubGlobal(Symbol.for('switchmaster.ids'), { last: 7 });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  await using resolver = createResolver({ name: master.cluster.name, sentinels: master.cluster.sentinels });
+  const values = [resolver, autoDisconnect(bare()), sentinelConnection(resolver).Connector];
+  const ids = [{ id: '8' }, 'SwitchmasterStore 9', 'Connector 10'];
+  expect(JSON.parse(JSON.stringify([values, values]))).toMatchObject([ids, ids]);
 });

@@ -42,6 +42,11 @@ export function shared<State extends object>(name: string, make: () => State): S
   return (all[Symbol.for(`switchmaster.${name}`)] ??= Object.seal(make()));
 }
 
+/** An ID for `toJSON()`. It is unique in the process, and the same in each run, so that snapshot tests match. */
+export function nextId(): string {
+  return String(++shared('ids', () => ({ last: 0 })).last);
+}
+
 /**
  * The earliest time at which a failover known to the resolver can promote a replica. A custom resolver predicts none, and
  * neither does one from an older copy. `readAt` is when the reply that is being checked was read. Default: now.

@@ -1,6 +1,7 @@
 // `@switchmaster/core/internal`: for the other switchmaster packages only. It may change in any release.
 
 export { preloadSettings } from './adapter/preload.ts';
+export { nextId } from './cross-copy.ts';
 export { debug } from './debug.ts';
 export { minDownAfterMs } from './guard/blockers.ts';
 export { decodeRaisedDownAfter } from './guard/down-after-override.ts';

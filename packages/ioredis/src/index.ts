@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import {
   isResolver,
   type Deployment,
@@ -8,7 +7,7 @@ import {
   type ServerOptions,
 } from '@switchmaster/core';
 import { parseDurable, parseReadReplicas, ResolverLease } from '@switchmaster/core/adapter';
-import { checkDeploymentKeys, checkFirstArgument } from '@switchmaster/core/internal';
+import { checkDeploymentKeys, checkFirstArgument, nextId } from '@switchmaster/core/internal';
 import type { Redis, RedisOptions } from 'ioredis';
 import { FailoverConnector } from './connector/connector.ts';
 import { graceMs, type ResolverSource } from './connector/source.ts';
@@ -171,11 +170,11 @@ function bindConnector(deployment: Resolver | Deployment, tls: ServerOptions['tl
   const shared = isResolver(deployment) ? undefined : new SharedCredentials('node');
   const lease = new ResolverLease(deployment, { graceMs, node: { credentials: shared?.provider, tls } });
   const source: ResolverSource = { lease, credentials: shared ? [shared] : [] };
-  const id = randomUUID();
+  let id: string | undefined;
   class Connector extends FailoverConnector {
     /** Nest 10 merges dynamic modules whose options serialize alike, and would see only the name of this class. */
     static toJSON(): string {
-      return `Connector ${id}`;
+      return `Connector ${(id ??= nextId())}`;
     }
 
     constructor(options: unknown) {

@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
@@ -8,6 +7,7 @@ import {
   confirmUntilBrand,
   nodeOptionsBrand,
   hasBrand,
+  nextId,
   resolverBrand,
   safeUntilBrand,
 } from '../cross-copy.ts';
@@ -234,7 +234,7 @@ class MasterResolver implements Resolver {
 
   /** Nest 10 merges dynamic modules whose options serialize alike, and two deployments can have the same name. */
   toJSON(): object {
-    return { name: this.name, database: this.database, id: (this.#id ??= randomUUID()) };
+    return { name: this.name, database: this.database, id: (this.#id ??= nextId()) };
   }
 
   [Symbol.asyncDispose](): Promise<void> {
