@@ -26,11 +26,14 @@ export class WriteMonitor {
   }
 }
 
-/** If two polls show a new write, returns a position that every snapshot with that write has reached. */
+/** If the polls show an unsaved write, returns a position that every snapshot with that write has reached. */
 export function writeBetween(last: Replication, next: Replication): ReplicationPosition | undefined {
-  if (!last.history || last.history.id !== next.history?.id || !next.changes) return undefined;
+  if (!next.changes || (last.history && last.history.id !== next.history?.id)) return undefined;
+  // Only a later snapshot can have the write, even if it preceded the first poll.
+  if (!next.isSaving) return next.history;
+  if (!last.history) return undefined;
   // A BGSAVE in progress may have the write. It began after the last poll, but can precede the offset of this one.
-  if (savedAt(next) !== savedAt(last)) return next.isSaving ? last.history : next.history;
+  if (savedAt(next) !== savedAt(last)) return last.history;
   return next.changes === last.changes ? undefined : { ...last.history, offset: last.history.offset + 1 };
 }
 
