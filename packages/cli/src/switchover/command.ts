@@ -153,7 +153,8 @@ async function execute(
   signal.removeEventListener('abort', noteInterrupt);
   const report = reportOf(plan, switchover.progress, steps);
   output.json(report);
-  output.text(`\n${conclusion(report, output)}`);
+  const hint = switchover.progress.recoveryHint;
+  output.text(`\n${hint ? `${output.colors.red('Unfinished:')} ${hint}` : conclusion(report, output)}`);
   if (report.verdict === 'switched') return exitCodes.ok;
   return report.verdict === 'rolled-back' && signal.aborted ? exitCodes.interrupted : exitCodes.failed;
 }

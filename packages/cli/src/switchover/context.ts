@@ -28,6 +28,10 @@ export interface Progress {
   renewedAt?: number;
   /** The master's final replication offset, once writes are paused. */
   offset?: bigint;
+  /** The candidate's run ID when it reached that offset. */
+  runId?: string | undefined;
+  /** Set if the old master was not demoted, because only it may have the data. Says how to keep that data. */
+  recoveryHint?: string;
   /** The sentinels that were sent `SENTINEL FAILOVER`. */
   readonly leaders: ReconnectingConnection[];
   promotedAt?: number;

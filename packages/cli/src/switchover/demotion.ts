@@ -1,10 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { demotionDeadline } from './pause.ts';
+import { recoveryHint } from './report.ts';
+import { assertNoRestart } from './restart.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
 import { type NodeAddress, ReplyError } from '@switchmaster/core';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
+
+const killClients = ['normal', 'pubsub'].map((type) => ['CLIENT', 'KILL', 'TYPE', type]);
 
 /**
  * Turns a master into a replica and disconnects its clients, so paused writes are never acknowledged and clients query
@@ -15,11 +19,7 @@ export async function demoteAndKillClients(
   connection: ReconnectingConnection,
   { host, port }: NodeAddress,
 ): Promise<void> {
-  await connection.transaction(
-    ['REPLICAOF', host, port],
-    ['CLIENT', 'KILL', 'TYPE', 'normal'],
-    ['CLIENT', 'KILL', 'TYPE', 'pubsub'],
-  );
+  await connection.transaction(['REPLICAOF', host, port], ...killClients);
   await rewriteConfig(connection);
 }
 
@@ -35,10 +35,13 @@ export async function rewriteConfig(connection: ReconnectingConnection): Promise
  * last write, which is in doubt if the master closes the connection first.
  */
 const clientsLeaveMs = 300;
+const runIdTimeoutMs = 2000;
 
 export async function demote(context: SwitchoverContext): Promise<string> {
   const { master, candidate, progress } = context;
   await sleep(Math.max(0, (progress.promotedAt ?? 0) + clientsLeaveMs - performance.now()));
+  // In a coordinated failover, the old master has already demoted itself.
+  if (!context.plan.coordinated) await checkNewMaster(context);
   try {
     await demoteAndKillClients(master, candidate.address);
   } catch (error) {
@@ -46,6 +49,20 @@ export async function demote(context: SwitchoverContext): Promise<string> {
   }
   progress.demotedAt = performance.now();
   return `${master.label} is now a replica of ${candidate.label}`;
+}
+
+/** A demoted master copies whatever the new one has. One that does not respond may be about to restart empty. */
+async function checkNewMaster(context: SwitchoverContext): Promise<void> {
+  const { master, candidate, progress } = context;
+  const deadline = performance.now() + runIdTimeoutMs;
+  try {
+    await pollUntil(() => assertNoRestart(context), { deadline, intervalMs: 20, what: candidate.label });
+  } catch (error) {
+    // Otherwise the blocked writes would be acknowledged when the pause expires, and lost in a later demotion.
+    await master.transaction(...killClients).catch(() => {});
+    progress.recoveryHint = recoveryHint(master.label, candidate.label);
+    throw new Error(`${(error as Error).message}. ${progress.recoveryHint}`, { cause: error });
+  }
 }
 
 /** If this process cannot demote the old master, the sentinels demote it when the write pause expires. */

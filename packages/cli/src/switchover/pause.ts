@@ -1,6 +1,7 @@
 import { sameAddress } from '@switchmaster/core';
 import { acquireLock } from './lock.ts';
 import { suspendPings } from './pings.ts';
+import { queryRunId } from './restart.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
@@ -62,6 +63,7 @@ export async function catchUp(context: SwitchoverContext, signal: AbortSignal): 
       // The lease may have expired and let writes through, for example if this machine was suspended.
       offset = await masterOffset(context);
     }
+    progress.runId = await queryRunId(candidate);
     const role = await queryRole(candidate);
     const replicatesMaster =
       role.kind === 'replica' && role.of !== undefined && sameAddress(role.of, plan.master);

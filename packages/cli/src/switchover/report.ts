@@ -144,6 +144,11 @@ function toCommandArgs(address: string): string {
   return `${quote(host, 'redis-cli')} ${port}`;
 }
 
+/** Sentinels demote no node while their master is down or is a replica. */
+export function recoveryHint(from: string, to: string): string {
+  return `${from} has every write from before the switchover, until the sentinels demote it in a few seconds. To keep its data and discard that of ${to}, run REPLICAOF ${toCommandArgs(from)} at ${to}, then CLIENT UNPAUSE at ${from}, then "switchmaster repair". If ${to} is down, keep it stopped, and run "switchmaster doctor" instead.`;
+}
+
 /** What a failed action leaves behind, and how to fix it. */
 const cleanupHints: Readonly<Partial<Record<Action, (from: string, to: string) => string>>> = {
   demote: (from, to) => `${from} may still be a master: run REPLICAOF ${toCommandArgs(to)} on it.`,

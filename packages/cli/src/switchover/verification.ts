@@ -4,6 +4,7 @@ import { parseFields, parseInfo } from '../replies.ts';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { whileDetectingDownReplicas } from './down-replicas.ts';
 import { leadsFailover } from './promotion.ts';
+import { assertNoRestart } from './restart.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
 import { PollTimeoutError, pollUntil } from './poll.ts';
@@ -28,7 +29,9 @@ async function awaitCompletion(context: SwitchoverContext): Promise<string> {
   const { master, candidate, plan, limits } = context;
   let deadline = performance.now() + limits.verifyMs;
   const waitFor = async (what: string, check: () => Promise<boolean>): Promise<void> => {
-    await pollUntil(async () => (await check()) || undefined, { deadline, intervalMs: 20, what });
+    const poll = async (): Promise<true | undefined> =>
+      (await check().finally(() => assertNoRestart(context))) || undefined;
+    await pollUntil(poll, { deadline, intervalMs: 20, what });
   };
   await waitFor(`${candidate.label} to report the master role`, async () => {
     return (await queryRole(candidate)).kind === 'master';

@@ -1,0 +1,58 @@
+import { type Cluster, type ClusterNode, startCluster } from '@switchmaster/testing';
+import { describe, expect, test } from 'vitest';
+import { runPrintedCommands } from './advice/printed-commands.ts';
+import { assertNoLeaks } from './doctor-support.ts';
+import { cli, flagsOf, pollOften } from './switchover-support.ts';
+
+assertNoLeaks();
+
+async function start(): Promise<Cluster> {
+  const cluster = await startCluster({ downAfterMs: 5000, failoverTimeoutMs: 10_000 });
+  await pollOften(cluster);
+  await (await cluster.settled()).command('SET', 'key', 'value');
+  return cluster;
+}
+
+/** Runs a switchover that must fail, because `fault` hits the new master after `step`. Returns its output. */
+async function failAfter(
+  cluster: Cluster,
+  step: string,
+  fault: (promoted: ClusterNode) => Promise<void>,
+): Promise<string> {
+  let injected: Promise<void> | undefined;
+  const onOutput = (text: string): void => {
+    const promoted = cluster.nodes.find(({ address }) => text.includes(`${address} is now a master`));
+    if (promoted && text.includes(`✓ ${step}`)) injected ??= fault(promoted);
+  };
+  const { exitCode, stdout } = await cli(['switchover', '--yes', ...flagsOf(cluster)], { onOutput });
+  await injected;
+  expect(stdout).not.toMatch(/No acknowledged write was lost|may still be a master/);
+  expect(exitCode).toBe(1);
+  return stdout;
+}
+
+describe.concurrent('a switchover fails if the new master', () => {
+  test('restarts before the demotion, and its advice keeps the data', async () => {
+    await using cluster = await start();
+    const output = await failAfter(cluster, 'announce', (node) => cluster.restart(node));
+    expect(output).toMatch(/✗ demote[^]*has restarted/);
+    await runPrintedCommands(cluster, output.slice(output.indexOf('Unfinished:')));
+    const { stdout } = await cli(['repair', '--yes', ...flagsOf(cluster)]);
+    expect(stdout).toContain('Repaired');
+    await cluster.settled();
+    for (const node of cluster.nodes) expect(await node.command('GET', 'key')).toBe('value');
+  });
+
+  test('is down at the demotion, and disconnects the clients of the old one', async () => {
+    await using cluster = await start();
+    using client = await (await cluster.master()).client();
+    expect(await failAfter(cluster, 'announce', (node) => cluster.kill(node))).toMatch(/✗ demote.*timed out/);
+    await expect(client.command('PING')).rejects.toThrow(/closed/);
+  });
+
+  test('restarts after the demotion', async () => {
+    await using cluster = await start();
+    const output = await failAfter(cluster, 'demote', (node) => cluster.restart(node));
+    expect(output).toMatch(/✗ verify.*has restarted/);
+  });
+});
