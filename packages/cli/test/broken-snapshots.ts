@@ -49,6 +49,7 @@ function withBacklog(limitMb: number, dataMb: number, policy = 'noeviction'): Pa
 export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly string[]][] = [
   ['a healthy deployment', {}, []],
   ['a ping period within repl-timeout', pings(60), []],
+  ['a ping period above repl-timeout', pings(61), ['note ping-period']],
   ['a ping period of a day', pings(86_400), ['warning ping-period']],
   ['a temporary ping period', pings(1_000_010), ['warning unfinished-switchover']],
   [

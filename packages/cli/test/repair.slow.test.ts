@@ -50,6 +50,16 @@ it("reports a ping period that it cannot restore, until the doctor's advice is f
   expect(await repair()).toMatchObject({ code: 0 });
 });
 
+it('only warns about a short repl-timeout, which the doctor accepts too', async () => {
+  await master.command('CONFIG', 'SET', 'repl-timeout', 5);
+  const { code, stderr } = await repair();
+  const found = ofRule('ping-period', await findings(cluster, options()));
+  await master.command('CONFIG', 'SET', 'repl-timeout', 60);
+  expect(stderr).toContain('Warning: repl-ping-replica-period is 10');
+  expect(code).toBe(0);
+  expect(new Set(found.map(({ severity }) => severity))).toEqual(new Set(['note']));
+});
+
 it('does not let --yes answer whether a hung master is really gone', async () => {
   await cluster.freeze(master);
   await eventually(async () => expect((await headline()).writable).toBe(false));

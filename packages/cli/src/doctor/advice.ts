@@ -66,7 +66,7 @@ export function renderAdvice(
     ' "switchmaster repair", which rechecks the deployment first. Or, if nothing has changed since this report, run';
   const intro = `${text} ${run}${newMaster ? viaRepair : ''}`.trim();
   return {
-    todo: `${intro} ${groupSteps(commands).map(formatStep).join(', then ')}.`,
+    todo: `${intro} ${formatSteps(commands)}.`,
     explanation: text,
     intro: `${intro}:`,
     commands,
@@ -136,6 +136,10 @@ export function groupSteps(commands: readonly Command[]): Step[] {
     else steps.push(step);
   }
   return steps;
+}
+
+export function formatSteps(commands: readonly Command[]): string {
+  return groupSteps(commands).map(formatStep).join(', then ');
 }
 
 /** For example `after 2 s CONFIG SET x 1 and CONFIG REWRITE at a:6379 and b:6379`. */

@@ -26,7 +26,7 @@ import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { findLockHolder } from '../switchover/lock.ts';
 import { bulletList, wrap } from '../wrap.ts';
 import { applyFix, describeFix } from './apply.ts';
-import { endOutage, type Recovery, recoveryFor, takeSnapshot } from './end-outage.ts';
+import { endOutage, type Recovery, recoveryFor, restartFinding, takeSnapshot } from './end-outage.ts';
 import { type Fix, planFixes, repairBlocker } from './fixes.ts';
 
 interface Options {
@@ -133,6 +133,9 @@ async function awaitState({ connection, context, output }: Run, mayPromote: bool
     if (pause) output.note(formatPause(pause));
     const recovery = mayPromote ? recoveryFor(snapshot) : undefined;
     if (recovery) return { kind: 'outage', recovery };
+    // Waiting would give the replicas time to discard their data.
+    const restart = restartFinding(snapshot);
+    if (restart) return { kind: 'blocked', reason: `${restart.what} ${restart.todo}` };
     const master = masterOf(snapshot);
     const reason =
       repairBlocker(snapshot) ?? (master && (await runningSwitchover(createServers(connection), master)));
@@ -162,9 +165,9 @@ async function runningSwitchover(servers: Servers, { address }: NodeSnapshot): P
  * Applies the fixes, then runs `CLIENT UNPAUSE` on the nodes. In this order, a second master is demoted before it can
  * accept writes again. Returns a message for each failure.
  */
-async function applyFixes({ connection }: Run, fixes: readonly Fix[], snapshot: Snapshot): Promise<string[]> {
+async function applyFixes(run: Run, fixes: readonly Fix[], snapshot: Snapshot): Promise<string[]> {
   const { name, nodes } = snapshot;
-  const servers = createServers(connection);
+  const servers = createServers(run.connection);
   const failures: string[] = [];
   // A second master that could not be demoted stays paused, because its writes would be lost.
   const stillPaused = new Set<string>();
@@ -181,8 +184,10 @@ async function applyFixes({ connection }: Run, fixes: readonly Fix[], snapshot: 
       failures.push(`CLIENT UNPAUSE failed at ${node.label}: ${(error as Error).message}`);
     });
   }
-  for (const { what } of pingPeriod.check(snapshot))
-    failures.push(`${what} Its original value is unknown. Run "switchmaster doctor".`);
+  for (const { severity, what } of pingPeriod.check(snapshot)) {
+    if (severity === 'note') run.output.note(`Warning: ${what}`);
+    else failures.push(`${what} Its original value is unknown. Run "switchmaster doctor".`);
+  }
   return failures;
 }
 

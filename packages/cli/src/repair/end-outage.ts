@@ -6,6 +6,9 @@ import { type Command, formatCommand, nodePassword } from '../doctor/advice.ts';
 import { collectSnapshot } from '../doctor/collect.ts';
 import { headlineOf } from '../doctor/headline.ts';
 import { sentinelNodePassword } from '../doctor/monitoring.ts';
+import { isFailingOver, masterState, replicasAheadOfMaster } from '../doctor/outage.ts';
+import { replicaLink } from '../doctor/rules/replica-link.ts';
+import { type Diagnosis, runRules } from '../doctor/run-rules.ts';
 import { type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';
 import { overrideDownAfter, setDownAfter } from '../pause/down-after.ts';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
@@ -21,6 +24,13 @@ export interface Recovery {
 export function recoveryFor(snapshot: Snapshot): Recovery | undefined {
   const { newMaster, commands, question } = headlineOf(snapshot).outage ?? {};
   return newMaster && commands && { snapshot, newMaster, commands, question };
+}
+
+/** The doctor's finding about a restarted master that is still loading, or may lack writes that a replica has. */
+export function restartFinding(snapshot: Snapshot): Diagnosis | undefined {
+  if (isFailingOver(snapshot)) return undefined;
+  if (masterState(snapshot) === 'loading') return headlineOf(snapshot).outage;
+  return replicasAheadOfMaster(snapshot).length > 0 ? runRules(snapshot, [replicaLink])[0] : undefined;
 }
 
 export async function takeSnapshot(options: ConnectionOptions, signal: AbortSignal): Promise<Snapshot> {

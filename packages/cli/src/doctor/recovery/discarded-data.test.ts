@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { aNode, config, healthySnapshot, info, nodes } from '../../../test/healthy-snapshot.ts';
+import { restartFinding } from '../../repair/end-outage.ts';
 import { repairBlocker } from '../../repair/fixes.ts';
 import { runRules } from '../run-rules.ts';
 import type { NodeSnapshot, Snapshot } from '../snapshot.ts';
@@ -46,6 +47,26 @@ it.each<[string, number, Fields]>([
   const snapshot = restarted(seconds, fields);
   expect(adviceOf('replica-link', snapshot)).toMatch(/^Back up .*1:6379 has 5000 keys.*2:6379 has 100 keys/);
   expect(runRules(snapshot).flatMap(({ commands }) => commands)).toEqual([]);
+});
+
+it.each([
+  ['6.2.14', 'SHUTDOWN'],
+  ['7.0.15', 'SHUTDOWN NOW'],
+  ['10.0.0', 'SHUTDOWN NOW'],
+])('a master of version %s is stopped with %s', (version, command) => {
+  const advice = adviceOf('replica-link', restarted(5, { redis_version: version }));
+  expect(advice).toContain(`run ${command} at 10.0.0.1:6379, and`);
+});
+
+it('a replica that has synchronized is stopped too, and repair still fails', () => {
+  const online = new Map(Object.entries({ ip: '10.0.0.3', port: '6379', state: 'online', lag: '0' }));
+  const finding = restartFinding(restarted(5, {}, { replicas: [online] }));
+  expect(finding?.todo).toContain('SHUTDOWN NOW at 10.0.0.1:6379 and 10.0.0.3:6379, and');
+});
+
+it('repair fails while a master loads its append-only file', () => {
+  const snapshot = restarted(5, { loading: 1 }, { config: config({ appendonly: 'yes' }) });
+  expect(restartFinding(snapshot)?.todo).toMatch(/^Wait about/);
 });
 
 it('a master that has just started empty is replaced', () => {

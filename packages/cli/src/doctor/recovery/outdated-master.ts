@@ -1,9 +1,9 @@
 import { formatAddress } from '@switchmaster/core';
 import { mayReplaceMaster } from '@switchmaster/core/internal';
-import type { Advice } from '../advice.ts';
+import { type Advice, formatSteps, runAt } from '../advice.ts';
 import { count, duration, list } from '../format.ts';
 import { isFailingOver, keyCount, replicasAheadOfMaster } from '../outage.ts';
-import { masterOf, type NodeSnapshot, type Snapshot } from '../snapshot.ts';
+import { isConnected, masterOf, type NodeSnapshot, type Snapshot } from '../snapshot.ts';
 import { forcedFailover } from './forced-failover.ts';
 import { linkDownMs, replicasByRecency } from './newest-data.ts';
 
@@ -15,10 +15,10 @@ export function outdatedMasterAdvice(snapshot: Snapshot): Advice | string {
   if (!master || !target || isFailingOver(snapshot))
     return 'Wait a few seconds for the failover in progress, then run the doctor again.';
   const address = formatAddress(target.address);
-  if (!mayReplaceMaster(master.info, target.info)) return describeChoice(master, ahead);
+  if (!mayReplaceMaster(master.info, target.info))
+    return `${describeChoice(master, ahead)} ${howToKeep(snapshot, target)}`;
   const commands = forcedFailover(snapshot, target);
-  if (!commands)
-    return `Stop the master now, so that ${address} keeps its data, unless you restored a backup on purpose. Then run the doctor again.`;
+  if (!commands) return `Act now, unless you restored a backup on purpose. ${howToKeep(snapshot, target)}`;
   return {
     text: `Promote ${address} now, before it copies the master's old data. Do not reconnect or restart the replicas. If you restored a backup on purpose, let them synchronize instead.`,
     question: "Should the replica's data replace the master's, including any writes since the restart?",
@@ -38,6 +38,24 @@ function describeChoice(master: NodeSnapshot, replicas: readonly NodeSnapshot[])
     `${list(replicas.map((node) => `${contents(node)} from ${duration(linkDownMs(node))} ago`))}.`,
     'Either side may have writes that the other lacks, so run BGSAVE on each node and copy the file.',
     "To keep the master's data, let the replicas synchronize. If they do not, check their logs and masterauth.",
-    "To keep a replica's data instead, stop the master and the replicas that have synchronized, and run the doctor again.",
   ].join(' ');
+}
+
+/** How to keep `replica` from copying the master. Replicas that have copied it stop too, so that none is promoted. */
+export function howToKeep(snapshot: Snapshot, replica: NodeSnapshot): string {
+  const shutdown = snapshot.nodes
+    .filter((node) => node === masterOf(snapshot) || (node !== replica && isConnected(snapshot, node)))
+    .flatMap((node) => runAt([node], waitsForReplicas(node) ? ['SHUTDOWN', 'NOW'] : ['SHUTDOWN']));
+  const failover = forcedFailover(snapshot, replica);
+  return [
+    `To keep the data of ${formatAddress(replica.address)} and discard the master's, run ${formatSteps(shutdown)}, and run the doctor again.`,
+    'Do not use SIGTERM or "systemctl stop": since Redis 7, the master then synchronizes its replicas first.',
+    'If a supervisor such as systemd or Kubernetes would restart the master,',
+    failover ? `leave it running, and run ${formatSteps(failover)}.` : 'turn that off first.',
+  ].join(' ');
+}
+
+/** Earlier versions reject `NOW`. Valkey reports version 7.2 in this field. */
+function waitsForReplicas({ info }: NodeSnapshot): boolean {
+  return Number.parseInt(info.get('redis_version') ?? '7', 10) >= 7;
 }

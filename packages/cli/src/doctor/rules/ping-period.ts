@@ -4,6 +4,8 @@ import { persist } from '../advice.ts';
 import type { Rule } from '../rule.ts';
 
 const defaultSeconds = 10;
+/** The `preStop` hook of pre-release manifests set this period, and did not record the original one. */
+const leftoverSeconds = 86_400;
 
 export const pingPeriod: Rule = {
   name: 'ping-period',
@@ -17,9 +19,9 @@ export const pingPeriod: Rule = {
       if (period <= timeout) return [];
       const seconds = Math.min(defaultSeconds, Math.ceil(timeout / 2));
       return {
-        severity: 'warning',
+        severity: period === leftoverSeconds ? 'warning' : 'note',
         what: `${pingPeriodSetting} is ${period} at ${formatAddress(node.address)}, above the repl-timeout of ${timeout}.`,
-        why: 'While this node is the master, its replicas disconnect whenever it has nothing to send for that many seconds.',
+        why: "While this node is the master, only writes and the sentinels' hello messages keep its replicas from timing out.",
         todo: { text: 'Lower it.', commands: persist([node], ['CONFIG', 'SET', pingPeriodSetting, seconds]) },
         about: [formatAddress(node.address)],
       };

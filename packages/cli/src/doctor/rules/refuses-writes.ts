@@ -4,7 +4,7 @@ import { type Advice, runAt } from '../advice.ts';
 import { bytes, count, duration } from '../format.ts';
 import { isMasterOutdated, masterState } from '../outage.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
-import { outdatedMasterAdvice } from '../recovery/outdated-master.ts';
+import { howToKeep, outdatedMasterAdvice } from '../recovery/outdated-master.ts';
 import { linkDownMs, replicasByRecency } from '../recovery/newest-data.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { masterOf, type NodeSnapshot, replicasOf, type Snapshot, usedMemory } from '../snapshot.ts';
@@ -70,7 +70,7 @@ function whileLoading({ config, info }: NodeSnapshot, snapshot: Snapshot): Advic
   const hadLink = linkDownMs(replica) >= 0;
   if (hadLink && gapMs <= roundingMs) return recoveryAdvice(snapshot);
   const state = hadLink ? `lost its link ${duration(gapMs)} before the master started` : 'has restarted too';
-  return `Back up both nodes now: copy the master's file, and run BGSAVE at ${formatAddress(replica.address)} and copy its file. That replica ${state}, so either may have the newer data. To keep the master's, wait. To keep the replica's, stop the master and run the doctor again.`;
+  return `Back up both nodes now: copy the master's file, and run BGSAVE at ${formatAddress(replica.address)} and copy its file. That replica ${state}, so either may have the newer data. To keep the master's, wait. ${howToKeep(snapshot, replica)}`;
 }
 
 function checkPause(master: NodeSnapshot): Finding[] {
