@@ -211,21 +211,24 @@ it('replica connections go to replicas that are in sync, also after a failover',
 });
 
 it('writes wait until a new master has the replicas that it requires', () =>
-  retryOnStall(async () => {
-    await using cluster = await startCluster({ nodeConfig: { 'min-replicas-to-write': '1' } });
-    await using resolver = resolverOf(cluster);
-    const { calls } = new Recorder(resolver);
-    const old = await cluster.master();
-    expect(await write(resolver, 'before')).toBe(old.address);
-    await cluster.failover();
-    await eventually(() => expect(calls).toContain('hold few-replicas'));
-    // `write()` throws if the write is rejected.
-    const master = await write(resolver, 'after');
-    expect(master).not.toBe(old.address);
-    expect(calls).toEqual([
-      'hold failover',
-      `move ${master} promotion`,
-      'hold few-replicas',
-      'release confirmed',
-    ]);
-  }));
+  retryOnStall(
+    async () => {
+      await using cluster = await startCluster({ nodeConfig: { 'min-replicas-to-write': '1' } });
+      await using resolver = resolverOf(cluster);
+      const { calls } = new Recorder(resolver);
+      const old = await cluster.master();
+      expect(await write(resolver, 'before')).toBe(old.address);
+      await cluster.failover();
+      await eventually(() => expect(calls).toContain('hold few-replicas'));
+      // `write()` throws if the write is rejected.
+      const master = await write(resolver, 'after');
+      expect(master).not.toBe(old.address);
+      expect(calls).toEqual([
+        'hold failover',
+        `move ${master} promotion`,
+        'hold few-replicas',
+        'release confirmed',
+      ]);
+    },
+    { stallMs: 1000 },
+  ));

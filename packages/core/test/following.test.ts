@@ -56,31 +56,36 @@ async function createFixture(
 
 describe('a planned failover', () => {
   it('causes a hold, then a move as soon as the candidate reports the role master', () =>
-    retryOnStall(async () => {
-      await using fixture = await createFixture();
-      const { resolver, calls, events, master, replica } = fixture;
-      const leader = at(fixture.sentinels, 0);
-      fixture.select(leader, replica);
-      await eventually(() => expect(calls).toEqual(['hold failover']));
-      expect(resolver.topology).toMatchObject({ phase: 'holding', candidate: addressOnly(replica) });
-      fixture.promote(leader, replica);
-      await eventually(() =>
-        expect(calls).toEqual(['hold failover', `move ${formatAddress(replica)} promotion`]),
-      );
-      expect(resolver.topology).toMatchObject({
-        phase: 'provisional',
-        master: addressOnly(replica),
-        verified: true,
-      });
-      fixture.announce(replica);
-      await eventually(() => expect(resolver.topology).toMatchObject({ phase: 'following', configEpoch: 2 }));
-      expect(calls).toHaveLength(2);
-      const name = 'mymaster';
-      const [from, to] = [addressOnly(master), addressOnly(replica)];
-      expect(events.hold).toMatchObject([{ name, reason: 'failover', master: from, candidate: to }]);
-      expect(events.switch.slice(1)).toMatchObject([{ name, reason: 'promotion', from, to }]);
-      expect(events.release).toEqual([]);
-    }));
+    retryOnStall(
+      async () => {
+        await using fixture = await createFixture();
+        const { resolver, calls, events, master, replica } = fixture;
+        const leader = at(fixture.sentinels, 0);
+        fixture.select(leader, replica);
+        await eventually(() => expect(calls).toEqual(['hold failover']));
+        expect(resolver.topology).toMatchObject({ phase: 'holding', candidate: addressOnly(replica) });
+        fixture.promote(leader, replica);
+        await eventually(() =>
+          expect(calls).toEqual(['hold failover', `move ${formatAddress(replica)} promotion`]),
+        );
+        expect(resolver.topology).toMatchObject({
+          phase: 'provisional',
+          master: addressOnly(replica),
+          verified: true,
+        });
+        fixture.announce(replica);
+        await eventually(() =>
+          expect(resolver.topology).toMatchObject({ phase: 'following', configEpoch: 2 }),
+        );
+        expect(calls).toHaveLength(2);
+        const name = 'mymaster';
+        const [from, to] = [addressOnly(master), addressOnly(replica)];
+        expect(events.hold).toMatchObject([{ name, reason: 'failover', master: from, candidate: to }]);
+        expect(events.switch.slice(1)).toMatchObject([{ name, reason: 'promotion', from, to }]);
+        expect(events.release).toEqual([]);
+      },
+      { stallMs: 1000 },
+    ));
 
   it('reports its phases in the switch event', async () => {
     await using fixture = await createFixture();
