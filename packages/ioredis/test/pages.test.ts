@@ -9,6 +9,7 @@ import {
   type Address,
   type Cluster,
 } from '@switchmaster/testing';
+import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 
@@ -35,6 +36,26 @@ async function missingOutput(page: string, sentinels: readonly Address[]): Promi
 
 test.each(['bullmq', 'clients', 'migrate', 'durable'])('the examples of %s.md run', async (page) => {
   expect(await missingOutput(await read(page), cluster.sentinels)).toEqual([]);
+});
+
+test('the producer of bullmq.md times out if it starts without Redis, and recovers', async () => {
+  await using own = await startCluster({ replicas: 0, sentinels: 1 });
+  await own.stopSentinel(0);
+  const [example] = parseExamples(await read('bullmq')) as [Example];
+  const lines = example.code.match(/^(import|const (deployment|producer|queue)) [^;]*;/gm) ?? [];
+  const { exports } = await runExample(
+    { ...example, code: lines.join('\n').replace('15_000', '300') },
+    {
+      from: import.meta.url,
+      sentinels: own.sentinels,
+      append: "queue.on('error', () => {}); export { producer, queue };",
+    },
+  );
+  const { producer, queue } = exports as { producer: Redis; queue: Queue };
+  onTestFinished(() => producer.disconnect());
+  await expect(queue.add('letter', {})).rejects.toThrow('Command timed out');
+  await own.startSentinel(0);
+  await eventually(() => queue.add('letter', {}));
 });
 
 test('the rate limiter of clients.md limits requests, and lets them pass in a hang and after a crash', async () => {

@@ -130,6 +130,17 @@ async function listen(
   return app;
 }
 
+test('the entries of CacheInterceptor expire', async () => {
+  const app = await listen({
+    imports: [await moduleOf(rootModule), await moduleOf('createStore', 'CachingModule')],
+  });
+  const master = await cluster.master('mymaster');
+  await eventually(async () => {
+    expect(await (await fetch(`${await app.getUrl()}/users`)).json()).toEqual(['Ada']);
+    expect(await master.command('TTL', 'app::/users')).toBeGreaterThan(0);
+  });
+});
+
 test('the throttler counts requests across applications', async () => {
   const imports = [await moduleOf(rootModule), await moduleOf('ThrottlerModule', 'RateLimitModule')];
   const apps = [
