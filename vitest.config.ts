@@ -9,8 +9,11 @@ const conditions = ['@switchmaster/source', 'module', 'node', 'development|produ
 const core = ['packages/core/test/**/*.test.ts'];
 /** In the testing package, the tests in src/ start servers too. */
 const onServers = ['{packages,apps}/*/test/**/*.test.ts', 'packages/testing/src/**/*.test.ts'];
-/** Importing the preload hook patches ioredis for the whole process. */
-const patching = ['packages/ioredis/test/register-idle.test.ts'];
+/** Importing a preload hook affects the whole process. */
+const patching = [
+  'packages/ioredis/test/register-idle.test.ts',
+  'packages/node-redis/test/register.slow.test.ts',
+];
 const units = ['{packages,apps}/*/src/**/*.test.ts', 'test/*.test.ts'];
 
 function project(name: string, include: string[], except: readonly string[]): TestProjectInlineConfiguration {
@@ -37,7 +40,7 @@ function projectsOf(isShort: boolean): TestProjectInlineConfiguration[] {
   return [
     project('core', core, skipped),
     project('servers', onServers, [...core, ...patching, ...skipped]),
-    { extends: true, test: { name: 'patching', include: patching, isolate: true } },
+    { extends: true, test: { name: 'patching', include: patching, exclude: skipped, isolate: true } },
     project('units', units, [...onServers, ...skipped]),
     // `pnpm typecheck` checks these files too.
     ...(isShort ? [] : [types]),

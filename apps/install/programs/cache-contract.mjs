@@ -64,16 +64,17 @@ async function expectContract(t, client, { layout, ofClient, keyPrefix }) {
 
   // Without any prefix, these strings belong to the cache, as in the stores that the layouts imitate.
   const shared = start ? [] : others.slice(layout === 'json' ? 0 : 1, 2);
-  expectSet(await keyv.store.keys(), ['old', 'user:1', ...shared]);
-  const iterated = [];
-  for await (const [key] of keyv.store.iterator()) iterated.push(key);
-  expectSet(iterated, ['old', 'user:1', ...shared]);
-
   if (isIgnored && !start) {
+    await rejects(keyv.store.keys(), /keyPrefix/);
+    await rejects(keyv.store.iterator().next(), /keyPrefix/);
     await rejects(keyv.store.deleteByPattern('user:*'), /keyPrefix/);
     await rejects(keyv.clear(), /keyPrefix/);
     await expectKeys(['old', 'user:1']);
   } else {
+    expectSet(await keyv.store.keys(), ['old', 'user:1', ...shared]);
+    const iterated = [];
+    for await (const [key] of keyv.store.iterator()) iterated.push(key);
+    expectSet(iterated, ['old', 'user:1', ...shared]);
     equal(await keyv.store.deleteByPattern('user:*'), true);
     await expectKeys(['old']);
     await keyv.clear();
