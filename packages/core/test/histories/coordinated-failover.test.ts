@@ -1,3 +1,4 @@
+import { expect, test } from 'vitest';
 import {
   A,
   B,
@@ -7,6 +8,7 @@ import {
   isReplicaOf,
   lost,
   reports,
+  runHistory,
   settled,
   stage,
   start,
@@ -33,6 +35,23 @@ const started: History = [
   [5, isReplicaOf(A, B), isMaster(B)],
 ];
 
+/** The nodes swap roles at 2500, and the leader sees that a second later. */
+const slowHandover: History = [
+  [2500, isReplicaOf(A, B), isMaster(B)],
+  [3500, stage('s1', 'promoted', B), reports('s1', B, 2, coordinated), reports('s2', B, 2), isMaster(B)],
+  [4000, tick],
+];
+
+test.each([2000, 100])('a slow handover waits for the leader, with hold.timeoutMs %i', (holdTimeoutMs) => {
+  const actionsAfter = (history: History): string[] =>
+    runHistory([...history, ...slowHandover], { holdTimeoutMs }).actions.filter((one) => one.includes('B'));
+  expect(actionsAfter(swapped.slice(0, -1))).toEqual(['3600 move A→B announcement']);
+  expect(actionsAfter(started.slice(0, -1))).toEqual(['3600 start B']);
+  expect(actionsAfter([...started.slice(0, -1), [2100, isMaster(A)]])).toEqual([
+    '3600 move A→B announcement',
+  ]);
+});
+
 cases("Valkey's coordinated failover", [
   {
     title: 'moves only after the leader has disconnected the clients of the new master',
@@ -55,9 +74,9 @@ cases("Valkey's coordinated failover", [
     actions: ['800 start B'],
   },
   {
-    title: 'delays a start no longer than hold.timeoutMs',
+    title: 'delays a start no longer than hold.timeoutMs after the promotion',
     history: [...started, [1950, reports('s2', B, 2), isMaster(B)], [3000, tick]],
-    actions: ['2001 start B'],
+    actions: ['2005 start B'],
   },
   {
     title: 'moves immediately if the leader disconnects',
@@ -65,9 +84,9 @@ cases("Valkey's coordinated failover", [
     actions: [start, '100 hold failover', '300 move A→B demotion'],
   },
   {
-    title: 'waits no longer than hold.timeoutMs',
+    title: 'waits no longer than hold.timeoutMs after the promotion',
     history: [...swapped, [2050, isMaster(B)], [3000, tick]],
-    actions: [start, '100 hold failover', '2100 move A→B demotion'],
+    actions: [start, '100 hold failover', '2170 move A→B demotion'],
   },
   {
     title: 'moves at the promotion if holds are disabled',

@@ -1,4 +1,5 @@
-import { activeFailover } from '../state/selectors.ts';
+import { addressKey } from '../../address.ts';
+import { activeFailover, announcementTimeoutMs } from '../state/selectors.ts';
 import type { Topology } from '../state/topology.ts';
 
 /*
@@ -16,5 +17,11 @@ export function earliestMoveAt(topology: Topology): number {
   const { holdTimeoutMs } = topology.settings;
   if (failover === undefined || holdTimeoutMs === undefined) return -Infinity;
   if (!topology.sentinels.get(failover.leader)?.report?.isCoordinated) return -Infinity;
-  return Math.min((failover.confirmedAt ?? Infinity) + clientKillMs, failover.since + holdTimeoutMs);
+  const role = topology.roles.get(addressKey(failover.candidate));
+  // The leader needs its time after the promotion, however slow the handover was and however short `hold.timeoutMs` is.
+  const overdueAt =
+    role?.kind === 'master'
+      ? Math.max(role.since, failover.since) + Math.max(holdTimeoutMs, announcementTimeoutMs + clientKillMs)
+      : failover.since + holdTimeoutMs;
+  return Math.min((failover.confirmedAt ?? Infinity) + clientKillMs, overdueAt);
 }
