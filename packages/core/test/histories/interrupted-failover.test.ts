@@ -123,6 +123,8 @@ cases('an early move', [
 /** A and B are both masters, and traffic has not moved. */
 const unannounced: History = [...settled, [4900, markedDown], ...promotion];
 
+const deadCandidate: History = [6000, 35_999, 36_000].map((at) => [at, isMaster(A), isDown(B)]);
+
 cases('an unannounced promotion holds traffic', [
   {
     title: 'until another sentinel than the leader reports it',
@@ -131,8 +133,33 @@ cases('an unannounced promotion holds traffic', [
   },
   {
     title: 'until it is aborted, even if the candidate is unreachable',
-    history: [...unannounced, [6000, isDown(B)], [60_000, aborted('s1')]],
-    actions: [...held, '60000 release aborted'],
+    history: [...unannounced, [6000, isDown(B)], [30_000, isDown(B), aborted('s1')]],
+    actions: [...held, '30000 release aborted'],
+  },
+  {
+    title: 'until the candidate has been unreachable for 30 s, and again if it returns',
+    history: [...unannounced, ...deadCandidate, [40_000, isMaster(B)]],
+    actions: [...held, '36000 release confirmed', '40000 hold failover'],
+  },
+  {
+    title: 'for no longer if the leader alone reports that candidate',
+    history: [...unannounced, [5900, seenByLeader], ...deadCandidate],
+    actions: [...held, '36000 release confirmed'],
+  },
+  {
+    title: 'for no longer after an early move',
+    history: [...promoted, ...deadCandidate],
+    actions: [...promotedChanges, '1600 hold leader-lost', '36000 move B→A undone'],
+  },
+  {
+    title: 'for no longer after an early move to a candidate that the leader alone reports',
+    history: [...promoted, [1000, seenByLeader], ...deadCandidate],
+    actions: [...promotedChanges, '1600 hold leader-lost', '36000 move B→A undone'],
+  },
+  {
+    title: 'for longer if a majority reports that candidate',
+    history: [...unannounced, [5900, seenByLeader, reports('s2', B, 2)], ...deadCandidate],
+    actions: held,
   },
   {
     title: 'until it is undone',
@@ -190,6 +217,17 @@ test.each<[string, History, number]>([
   const { end, faults } = runHistory([...history, [60_000, tick]]);
   expect(faults.filter((at) => at > (end.hold?.heldSince ?? 0) + 100)).toEqual([reportedAt]);
   expect(diagnose('mymaster', end).message).toContain('neither announced nor undone');
+});
+
+test.each<[string, History]>([
+  ['before the move', unannounced],
+  ['after an early move', promoted],
+])('a candidate that fails %s is reported, with the sentinel to reset', (_, history) => {
+  const { end, faults } = runHistory([...history, [9000, isDown(B)], [9500, isDown(B)]]);
+  expect(faults.at(-1)).toBe(9000);
+  expect(diagnose('mymaster', end).message).toMatch(
+    /10\.0\.0\.2:6379 is unreachable.*SENTINEL RESET.* s1:26379/,
+  );
 });
 
 test('a hold is not reported for the time in which the process was stalled', () => {

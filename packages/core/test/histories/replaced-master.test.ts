@@ -6,6 +6,7 @@ import {
   B,
   C,
   cases,
+  connected,
   isDown,
   isMaster,
   isReplicaOf,
@@ -27,6 +28,7 @@ const replaced: History = [
   [1100, isDown(B)],
   [1200, ...allReportB],
 ];
+const removed: History = [...replaced, [3000, ...threeSentinels.map((one) => reports(one, undefined))]];
 
 cases('a master that a majority has replaced', [
   {
@@ -66,6 +68,21 @@ cases('a master that a majority has replaced', [
     actions: [start, '100 hold failover', '9000 release confirmed'],
   },
   {
+    title: 'stays replaced without the sentinels, until one names it again',
+    history: [
+      ...replaced,
+      [3000, ...threeSentinels.map((one) => lost(one))],
+      [60_000, isMaster(A), isDown(B), connected('s3'), reports('s3', C, 0)],
+      [61_000, reports('s3', A, 3)],
+    ],
+    actions: [start, '100 hold failover', '4000 minority', '61000 release confirmed'],
+  },
+  {
+    title: 'stays replaced after SENTINEL REMOVE, until it is monitored again',
+    history: [...removed, [60_000, isMaster(A)], [61_000, reports('s3', A, 0)]],
+    actions: [start, '100 hold failover', '61000 release confirmed'],
+  },
+  {
     title: 'is left for a third node if the sentinels fail over again',
     history: [...replaced, [9000, ...threeSentinels.map((s) => reports(s, C, 3))], [9005, isMaster(C)]],
     actions: [start, '100 hold failover', '9005 move A→C announcement'],
@@ -80,4 +97,8 @@ test('the diagnosis is the error of the new master', () => {
   ]);
   expect(end.hold?.kind).toBe('replaced');
   expect(diagnose('mymaster', end)).toBe(error);
+});
+
+test('the diagnosis says if the name is no longer monitored', () => {
+  expect(diagnose('mymaster', runHistory(removed).end).message).toMatch(/^No master named .* was replaced/);
 });

@@ -28,6 +28,7 @@ const allReport = threeSentinels.map((one) => reports(one, A));
 const disconnected = reports('s3', A, 1, { isMasterUnresponsive: true });
 const outage: History = [...settled, [10, runs('first')], [100, isDown(A)]];
 const restarted: History = [...outage, [3000, runs('second')]];
+const cutOff: History = [...outage, [2900, ...threeSentinels.map((one) => lost(one))], [3000, runs('first')]];
 const startedWith = (fields: Parameters<typeof reports>[3]): History => [
   [0, ...threeSentinels.map(connected), ...allReport, reports('s3', A, 1, fields)],
   [10, isMaster(A)],
@@ -177,9 +178,23 @@ cases('a master that returns from an outage', [
     actions: [...held, '3010 release confirmed'],
   },
   {
-    title: 'is not held if no sentinel is reachable',
-    history: [...outage, [2900, ...threeSentinels.map((one) => lost(one))], [3000, runs('second')]],
-    actions: [start, '3000 reconnect'],
+    title: 'is held until a sentinel has replied, if none was reachable',
+    history: [...cutOff, [3300, connected('s1')], [3400, reports('s1', A)]],
+    actions: [start, '3000 hold failover', '3400 release confirmed'],
+  },
+  ...[2, 1].map((epoch) => ({
+    title: `gets no traffic if that sentinel names another master with config epoch ${epoch}`,
+    history: [
+      ...cutOff,
+      [3400, connected('s1'), reports('s1', B, epoch)],
+      [3410, isMaster(B)],
+    ] satisfies History,
+    actions: [start, '3000 hold failover', '3410 move A→B announcement'],
+  })),
+  {
+    title: 'gets traffic after hold.timeoutMs if no sentinel replies',
+    history: [...cutOff, [9000, runs('first')]],
+    actions: [start, '3000 hold failover', '3900 minority', '5000 release deadline'],
   },
   ...([{ holdTimeoutMs: undefined }, { standalone: true }] as const).map((settings) => ({
     title: `is not held without ${'standalone' in settings ? 'Sentinel' : 'holds'}`,

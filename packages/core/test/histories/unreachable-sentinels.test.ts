@@ -59,7 +59,7 @@ cases('with no sentinel reachable', [
       ...settled,
       [100, ...threeSentinels.map((s) => lost(s))],
       [500, isMaster(A)],
-      [5000, isDown(A)],
+      [5000, suspect(A)],
       [9000, isMaster(A)],
     ],
     actions: [start, '1100 minority'],

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import type { Settings } from '../../src/topology/state/topology.ts';
+import { partitionClient } from './client-partition.ts';
 import { Deployment, type Setup } from './deployment.ts';
 import type { Failover } from './failover.ts';
 import { InvariantChecker } from './invariants.ts';
@@ -10,7 +11,7 @@ import { realTimings, shortTimings } from './timings.ts';
 import { sampleMs, toleranceMs, Traffic } from './traffic.ts';
 
 const causes = ['planned', 'planned', 'crash', 'guarded crash', 'hang'] as const;
-const targets = ['leader', 'leader', 'candidate', 'master', 'bystander'] as const;
+const targets = ['leader', 'leader', 'candidate', 'master', 'bystander', 'client'] as const;
 const faults = ['crash', 'freeze', 'isolate', 'cut from the candidate', 'cut from the client'] as const;
 
 /** A failover, and one further fault during it. */
@@ -87,7 +88,12 @@ function run(world: Deployment, history: InterruptedHistory, subject: Subject): 
   let faultsEndAt = causeAtMs + (history.cause === 'planned' ? 0 : history.outageMs + timings.pingMs);
   const chosen = (failover: Failover): void => {
     if (++failovers > 1) return;
-    clock.after(history.faultAtMs, () => interrupt(failover, history));
+    const { target } = history;
+    if (target === 'client') {
+      faultsEndAt = Math.max(faultsEndAt, clock.now + partitionClient(failover, history.faultMs));
+      return;
+    }
+    clock.after(history.faultAtMs, () => interrupt(failover, target, history));
     faultsEndAt = Math.max(faultsEndAt, clock.now + history.faultAtMs + history.faultMs);
   };
   world.observer = { chosen, promoted: () => {} };
@@ -125,7 +131,8 @@ function causeFailover(world: Deployment, { cause, outageMs }: InterruptedHistor
 
 function interrupt(
   { leader, candidate, master }: Failover,
-  { target, fault, faultMs }: InterruptedHistory,
+  target: Exclude<InterruptedHistory['target'], 'client'>,
+  { fault, faultMs }: InterruptedHistory,
 ): void {
   const { world } = leader;
   const bystander = world.sentinel(leader.name === 's1' ? 's2' : 's1');

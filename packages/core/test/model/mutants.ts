@@ -1,4 +1,5 @@
 import { sameAddress, type NodeAddress } from '../../src/address.ts';
+import { reportingSentinels } from '../../src/topology/state/consensus.ts';
 import type { Follower } from '../../src/topology/state/follower.ts';
 import { Followers } from '../../src/resolver/followers.ts';
 import { step } from '../../src/topology/decisions.ts';
@@ -206,6 +207,27 @@ export const mutants: readonly Mutant[] = [
     subject: withStep((before, observation, now) => {
       const provisional = before.provisional && { ...before.provisional, expiresAt: Infinity };
       return step({ ...before, provisional }, observation, now);
+    }),
+  },
+  {
+    what: 'a master that returns gets the queue before any sentinel has replied',
+    breaks: 'traffic survives',
+    kind: 'interrupted',
+    subject: withStep((before, observation, now) =>
+      step(
+        reportingSentinels(before.sentinels).length > 0 ? before : { ...before, returnedAt: undefined },
+        observation,
+        now,
+      ),
+    ),
+  },
+  {
+    what: 'a replaced master is used again once the sentinels are lost',
+    breaks: 'traffic survives',
+    kind: 'interrupted',
+    subject: withStep((before, observation, now) => {
+      const holdCauses = before.holdCauses.filter(({ kind }) => kind !== 'replaced');
+      return step({ ...before, holdCauses }, observation, now);
     }),
   },
   {

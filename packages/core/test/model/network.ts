@@ -33,6 +33,10 @@ export class Network {
     this.#cut.add(pairOf(a, b));
   }
 
+  restore(a: string, b: string): void {
+    this.#cut.delete(pairOf(a, b));
+  }
+
   heal(): void {
     this.#island = new Set();
     this.#cut.clear();

@@ -20,7 +20,8 @@ export const toleranceMs = 60;
 
 /**
  * Sends steady traffic where the resolver directs it, and compares that with a reference client. The reference client
- * uses the master of the sentinels' majority, and connects once that majority reaches the node.
+ * uses the master of the sentinels' majority, and connects once that majority reaches the node. Like ioredis, it connects
+ * only through a sentinel: while it reaches none, it can only keep the connection that it has.
  */
 export class Traffic {
   readonly #world: Deployment;
@@ -29,6 +30,7 @@ export class Traffic {
   #onlyOurs: Write[] = [];
   #queuedMs = 0;
   #majorityMaster = 'A';
+  #isConnected = true;
   readonly #referenceUsedAt = new Map<RedisNode, number>();
 
   constructor(world: Deployment) {
@@ -64,13 +66,17 @@ export class Traffic {
   }
 
   #moveReference(): void {
-    const { sentinels, nodes, clock } = this.#world;
+    const { sentinels, nodes, clock, network } = this.#world;
     const running = sentinels.filter(({ state }) => state === 'up');
     const isMajority = (test: (sentinel: Sentinel) => boolean): boolean =>
       running.filter(test).length >= majorityOf(running.length);
     const before = this.#world.node(this.#majorityMaster);
-    const node = nodes.find(({ name }) => isMajority((one) => one.namedMaster === name)) ?? before;
+    const canAsk = running.some(({ name }) => network.isOpen(client, name));
+    const node = nodes.find(({ name }) => canAsk && isMajority((one) => one.namedMaster === name)) ?? before;
     this.#majorityMaster = node.name;
+    this.#isConnected =
+      canAsk || (this.#isConnected && node.state !== 'down' && network.isOpen(client, node.name));
+    if (!this.#isConnected) return;
     const hasReturned = node === before && (this.#referenceUsedAt.get(node) ?? 0) < node.since;
     if (node.state !== 'up' && node === before) return;
     if (hasReturned && !isMajority((one) => one.watch(node.name).isResponsive)) return;

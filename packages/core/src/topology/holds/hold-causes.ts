@@ -1,9 +1,11 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
+import { reportsOfMaster } from '../master/master-outage.ts';
 import { majorityOf, reportedMasters, voters, type ReportedMaster } from '../state/consensus.ts';
 import {
   activeFailover,
   announced,
   isDemoted,
+  isGone,
   isKnownOnlyToLeader,
   isMaster,
   isReachable,
@@ -76,9 +78,10 @@ function mayBeUndone({ sentinels, formerMasters, roles }: Topology): boolean {
 /** Whether a promotion has happened that the sentinels have neither announced nor abandoned. */
 function awaitsAnnouncement(topology: Topology, successor: ReportedMaster | undefined): boolean {
   if (isReplaced(topology, successor)) return false;
-  if (successor && isKnownOnlyToLeader(topology, successor)) return true;
+  if (successor && isKnownOnlyToLeader(topology, successor) && !isGone(topology, successor.address))
+    return true;
   const failover = activeFailover(topology);
-  if (failover?.promotedAt === undefined) return false;
+  if (failover?.promotedAt === undefined || isGone(topology, failover.candidate)) return false;
   // If the leader is lost, the other sentinels decide between two masters; see `expireFailover`.
   const areBothUp = [topology.master, failover.candidate].every(
     (node) => node && topology.roles.get(addressKey(node))?.kind === 'master',
@@ -89,6 +92,9 @@ function awaitsAnnouncement(topology: Topology, successor: ReportedMaster | unde
 /** Whether a majority has replaced our master, so that writes to it would be lost. */
 function isReplaced(topology: Topology, successor: ReportedMaster | undefined): boolean {
   if (topology.settings.standalone) return false;
+  // Only a sentinel that names the master again ends this. One that is lost, or no longer monitors the name, does not.
+  const wasReplaced = topology.holdCauses.some(({ kind }) => kind === 'replaced');
+  if (wasReplaced && reportsOfMaster(topology).length === 0) return true;
   const isOutvoted = reportedMasters(topology.sentinels).some(
     ({ address, configEpoch }) =>
       configEpoch > topology.configEpoch &&

@@ -9,7 +9,7 @@ import {
 import { isPending, reportedMasters } from '../state/consensus.ts';
 import { fewReplicasMs } from '../holds/expected-replicas.ts';
 import { isReplicaOverdue } from '../holds/few-replicas.ts';
-import { isKnownOnlyToLeader } from '../state/selectors.ts';
+import { candidateTimeoutMs, isKnownOnlyToLeader } from '../state/selectors.ts';
 import type { HoldKind, Topology } from '../state/topology.ts';
 
 const unannounced =
@@ -18,10 +18,10 @@ const unannounced =
 const holdExplanations: Readonly<Record<HoldKind, string>> = {
   failover: 'a failover is in progress',
   announced: 'the new master has not confirmed its role',
-  replaced: 'the new master has not confirmed its role',
+  replaced: 'the previous master was replaced, and the new master has not confirmed its role',
   promoted: unannounced,
   overdue: unannounced,
-  returned: 'the sentinels have not reconnected to the master since its outage',
+  returned: 'the sentinels have not confirmed the master since its outage',
   'leader-lost': 'the sentinel that led the failover has disconnected',
   demoted: 'the previous master has become a replica',
   'few-replicas': 'the master has fewer replicas than `min-replicas-to-write`',
@@ -37,11 +37,11 @@ export function diagnose(name: string, topology: Topology): SwitchmasterError {
   const replying = views.filter((view) => view.state === 'connected' && view.report);
   if (replying.length === 0) return withHold(topology, diagnoseSentinels(name, topology));
   const [best] = reportedMasters(topology.sentinels);
-  const reported = best?.address ?? topology.master;
+  const reported = best?.address ?? (topology.hold?.kind === 'replaced' ? undefined : topology.master);
   if (reported === undefined) {
     const addresses = list(replying.map((view) => view.address));
     const message = `No master named '${name}' is monitored by ${addresses}. Check that \`name\` matches \`sentinel monitor\` in sentinel.conf.`;
-    return new SwitchmasterError('NAME_UNKNOWN', message);
+    return withHold(topology, new SwitchmasterError('NAME_UNKNOWN', message));
   }
   return diagnoseNode(name, topology, reported);
 }
@@ -131,15 +131,27 @@ function diagnoseNode(name: string, topology: Topology, address: NodeAddress): S
     return new SwitchmasterError('ROLE_MISMATCH', `${master}, but it is a replica.`);
   const [best] = reportedMasters(topology.sentinels);
   const kind = topology.hold?.kind ?? (best && isKnownOnlyToLeader(topology, best) ? 'promoted' : undefined);
-  const state = kind ? `traffic is held because ${holdExplanations[kind]}` : 'it has not replied to ROLE yet';
+  const state = kind
+    ? `traffic is held because ${explainHold(topology, kind)}`
+    : 'it has not replied to ROLE yet';
   return new SwitchmasterError('TIMED_OUT', `${master}, but ${state}.`);
 }
 
 /** Adds what the hold waits for, since the end of the other error would not end it. */
-function withHold({ hold }: Topology, error: SwitchmasterError): SwitchmasterError {
+function withHold(topology: Topology, error: SwitchmasterError): SwitchmasterError {
+  const { hold } = topology;
   if (hold === undefined || configErrorCodes.has(error.code)) return error;
-  const message = `${toSentence(error.message)} Traffic is held because ${holdExplanations[hold.kind]}.`;
+  const message = `${toSentence(error.message)} Traffic is held because ${explainHold(topology, hold.kind)}.`;
   return new SwitchmasterError(error.code, message, { cause: error.cause });
+}
+
+function explainHold(topology: Topology, kind: HoldKind): string {
+  const { failover, provisional, master, roles, sentinels } = topology;
+  const [promotion, candidate] = kind === 'overdue' ? [provisional, master] : [failover, failover?.candidate];
+  const leader = promotion && sentinels.get(promotion.leader);
+  const isDown = candidate && roles.get(addressKey(candidate))?.kind === 'unreachable';
+  if ((kind !== 'promoted' && kind !== 'overdue') || !leader || !isDown) return holdExplanations[kind];
+  return `the promoted replica ${formatAddress(candidate)} is unreachable. It has ${candidateTimeoutMs / 1000} s to return. If it will not, run \`SENTINEL RESET\` with the master's name on sentinel ${formatAddress(leader.address)}, which leads the failover`;
 }
 
 function list(addresses: readonly NodeAddress[]): string {
