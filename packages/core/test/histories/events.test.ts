@@ -118,7 +118,7 @@ describe('changes', () => {
 });
 
 describe('the phases of a failover', () => {
-  const phases = (history: History): object => runHistory(history).end.phases;
+  const phases = (history: History): object | undefined => runHistory(history).lastMove?.phases;
 
   const down = publishes('s1', { kind: 'down' });
 
@@ -167,7 +167,7 @@ describe('the phases of a failover', () => {
       50,
     ],
   ])('include an outage only while it lasts: %s', (_, history, downAt) => {
-    expect(runHistory([...settled, ...history]).end.phases.downAt).toBe(downAt);
+    expect(runHistory([...settled, ...history]).end.downAt).toBe(downAt);
   });
 
   test('record when each was first observed', () => {
@@ -189,14 +189,21 @@ describe('the phases of a failover', () => {
   });
 
   test('begin when the master stops replying, unless a sentinel reported that earlier', () => {
-    expect(phases([...settled, [60, isDown(A)], [70, isDown(A)]])).toEqual({ downAt: 60 });
-    expect(phases([...settled, [60, isReplicaOf(A, undefined)]])).not.toHaveProperty('downAt');
+    const move: History[number] = [900, reports('s2', B, 2), isMaster(B)];
+    expect(phases([...settled, [60, isDown(A)], [70, isDown(A)], move])).toMatchObject({ downAt: 60 });
+    expect(phases([...settled, [60, isReplicaOf(A, undefined)], move])).not.toHaveProperty('downAt');
   });
 
   test('do not include those of an earlier failover', () => {
-    expect(phases([...promoted, allAnnounce, [5000, stage('s2', 'selected', C)]])).toEqual({
+    const next: History = [
+      [5000, stage('s2', 'selected', C)],
+      [5100, stage('s2', 'waiting', C), isMaster(C)],
+    ];
+    expect(phases([...promoted, allAnnounce, ...next])).toEqual({
       selectedAt: 5000,
       heldAt: 5000,
+      promotedAt: 5100,
+      movedAt: 5100,
     });
   });
 });

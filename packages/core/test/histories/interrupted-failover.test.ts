@@ -247,6 +247,17 @@ test('the candidate is polled at once after a late announcement', () => {
   expect(pollTargets(end, 15_000)[0]).toMatchObject({ address: B, rate: 'fast' });
 });
 
-test('the hold for a late announcement keeps the phases of its failover', () => {
-  expect(runHistory([...promoted, [9000, tick]]).end.phases).toMatchObject({ heldAt: 100, movedAt: 170 });
+test('the hold for a late announcement is not a phase of the next move', () => {
+  const { lastMove } = runHistory([...promoted, [9000, isMaster(A), aborted('s1')]]);
+  expect(lastMove?.phases).toEqual({ promotedAt: 9000, movedAt: 9000 });
+});
+
+test('an abandoned promotion and a late announcement are not phases of the next failover', () => {
+  const { lastMove } = runHistory([
+    ...settled,
+    [100, lost('s3'), reports('s1', A, 1, { replicas: [listed(B)] }), isMaster(B)],
+    [2000, isReplicaOf(B, A), isMaster(A), publishes('s2', { kind: 'switched', from: A, to: B })],
+    ...promotion,
+  ]);
+  expect(lastMove?.phases).toEqual({ selectedAt: 5000, heldAt: 5000, promotedAt: 5100, movedAt: 5100 });
 });

@@ -8,6 +8,7 @@ import {
   connected,
   isDown,
   isMaster,
+  isReplicaOf,
   keyOf,
   lost,
   reports,
@@ -211,5 +212,10 @@ test('only the sentinels that have not reconnected are polled', () => {
 });
 
 test('its hold is not a phase of a later failover', () => {
-  expect(runHistory([...restarted, [3010, ...allReport]]).end.phases).toEqual({});
+  const { lastMove } = runHistory([
+    ...restarted,
+    [3010, ...allReport],
+    [9000, isReplicaOf(A, B), isMaster(B)],
+  ]);
+  expect(lastMove?.phases).toEqual({ heldAt: 9000, promotedAt: 9000, movedAt: 9000 });
 });

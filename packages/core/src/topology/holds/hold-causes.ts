@@ -1,57 +1,16 @@
-import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
+import { addressKey, sameAddress } from '../../address.ts';
 import { reportsOfMaster } from '../master/master-outage.ts';
 import { majorityOf, reportedMasters, voters, type ReportedMaster } from '../state/consensus.ts';
 import {
   activeFailover,
-  announced,
-  isDemoted,
   isGone,
   isKnownOnlyToLeader,
   isMaster,
   isReachable,
   isReportedByMajority,
-  provisionalSince,
 } from '../state/selectors.ts';
-import type { Failover, HoldCause, HoldKind, Topology } from '../state/topology.ts';
-import { fewReplicasMs } from './expected-replicas.ts';
+import type { Failover, Topology } from '../state/topology.ts';
 import { earlyHoldDueAt, holdDueAt } from './hold-timing.ts';
-
-/*
- * A timeout never sends the queue to one of two masters. While a promotion is undecided, its hold therefore lasts as long
- * as its cause.
- */
-
-/** The causes for a hold, in order of precedence. */
-export function currentHoldCauses(topology: Topology, master: NodeAddress, now: number): HoldCause[] {
-  const { provisional, shortage, returnedAt } = topology;
-  const { holdTimeoutMs, onMinority } = topology.settings;
-  const causes: HoldCause[] = [];
-  const add = (kind: HoldKind, key: string, limitMs: number, from = now): void => {
-    const id = `${kind} ${key}`;
-    const since = topology.holdCauses.find((one) => one.id === id)?.since ?? from;
-    causes.push({ kind, id, since, until: since + limitMs });
-  };
-  const successor = announced(topology, now);
-  if (topology.minority && onMinority === 'hold') add('minority', '', Infinity);
-  if (holdTimeoutMs !== undefined) {
-    if (provisional?.leaderLost) {
-      const key = `${addressKey(master)} ${provisionalSince(topology, provisional)}`;
-      add('leader-lost', key, mayBeUndone(topology) ? Infinity : holdTimeoutMs);
-    } else if (provisional && now >= provisional.expiresAt) add('overdue', '', Infinity);
-    const failoverKey = dueFailoverKey(topology, now);
-    if (failoverKey !== undefined) add('failover', failoverKey, holdTimeoutMs);
-    if (successor && successor.configEpoch > topology.configEpoch)
-      add('announced', `${addressKey(successor.address)} ${successor.configEpoch}`, holdTimeoutMs);
-    if (awaitsAnnouncement(topology, successor)) add('promoted', '', Infinity);
-    if (isDemoted(topology)) add('demoted', addressKey(master), holdTimeoutMs);
-    // This hold outlasts `hold.timeoutMs`, because the master would reject the writes.
-    if (topology.lacksReplicas && shortage)
-      add('few-replicas', `${shortage.since}`, fewReplicasMs, shortage.since);
-    if (returnedAt !== undefined) add('returned', `${returnedAt}`, holdTimeoutMs);
-  }
-  if (isReplaced(topology, successor)) add('replaced', '', Infinity);
-  return causes;
-}
 
 /** When the next hold for a failover is due; `Infinity` if there is none. */
 export function nextHoldAt(topology: Topology): number {
@@ -68,7 +27,7 @@ function nextFailoverHoldAt(topology: Topology): number {
 }
 
 /** Without a sentinel and without a second master, a provisional master is the only node that traffic can use. */
-function mayBeUndone({ sentinels, formerMasters, roles }: Topology): boolean {
+export function mayBeUndone({ sentinels, formerMasters, roles }: Topology): boolean {
   return (
     [...sentinels.values()].some(isReachable) ||
     formerMasters.some(({ address }) => roles.get(addressKey(address))?.kind === 'master')
@@ -76,7 +35,7 @@ function mayBeUndone({ sentinels, formerMasters, roles }: Topology): boolean {
 }
 
 /** Whether a promotion has happened that the sentinels have neither announced nor abandoned. */
-function awaitsAnnouncement(topology: Topology, successor: ReportedMaster | undefined): boolean {
+export function awaitsAnnouncement(topology: Topology, successor: ReportedMaster | undefined): boolean {
   if (isReplaced(topology, successor)) return false;
   if (successor && isKnownOnlyToLeader(topology, successor) && !isGone(topology, successor.address))
     return true;
@@ -90,7 +49,7 @@ function awaitsAnnouncement(topology: Topology, successor: ReportedMaster | unde
 }
 
 /** Whether a majority has replaced our master, so that writes to it would be lost. */
-function isReplaced(topology: Topology, successor: ReportedMaster | undefined): boolean {
+export function isReplaced(topology: Topology, successor: ReportedMaster | undefined): boolean {
   if (topology.settings.standalone) return false;
   // Only a sentinel that names the master again ends this. One that is lost, or no longer monitors the name, does not.
   const wasReplaced = topology.holdCauses.some(({ kind }) => kind === 'replaced');
@@ -119,7 +78,8 @@ function hasMajorityWithoutEpoch(topology: Topology, { address, supporters }: Re
   return supporters.length >= majorityOf(voters(topology.sentinels).length);
 }
 
-function dueFailoverKey(topology: Topology, now: number): string | undefined {
+/** Identifies the failover whose hold has begun or is due, if there is one. */
+export function dueFailoverKey(topology: Topology, now: number): string | undefined {
   const failover = activeFailover(topology);
   if (failover)
     return wasHeldFor(topology, failover) || now >= holdDueAt(topology, failover)
