@@ -17,7 +17,7 @@ import { fitnessOf, type Fitness } from '../topology/replicas/replica-fitness.ts
 import { safeUntil } from '../topology/holds/safe-until.ts';
 import { isForeignNode, isNewInstance } from '../topology/identity/node-identity.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
-import { isMaster } from '../topology/state/selectors.ts';
+import { areHoldsEnabled, isMaster } from '../topology/state/selectors.ts';
 import { busyMaster } from '../nodes/busy.ts';
 import { foreignNodeError, type NodeEndpoint } from '../nodes/node.ts';
 import {
@@ -272,7 +272,7 @@ export class MasterMonitor {
     this.#timer.schedule(topology, at);
     if (!hasSameInputs(topology, before)) this.#refreshSnapshot();
     for (const change of changes) this.#apply(change, at, acknowledgedThrough);
-    if (topology.settings.holdTimeoutMs !== undefined && isPromotionPending(observation)) expectPromotion();
+    if (areHoldsEnabled(topology) && isPromotionPending(observation)) expectPromotion();
     const withinMs = finishWithinMs(topology, observation);
     if (withinMs !== undefined) this.#subscribers.forEach((subscriber) => subscriber.prepare(withinMs));
     const [from, to] = [topology.master, imminentMaster(before, topology, at)];

@@ -1,7 +1,8 @@
 import { addressKey, sameAddress } from '../../address.ts';
 import { reportsOfMaster } from '../master/master-outage.ts';
-import { majorityOf, reportedMasters, voters, type ReportedMaster } from '../state/consensus.ts';
+import { isMajorityOfVoters, reportedMasters, type ReportedMaster } from '../state/consensus.ts';
 import {
+  areHoldsEnabled,
   activeFailover,
   isGone,
   isKnownOnlyToLeader,
@@ -14,8 +15,8 @@ import { earlyHoldDueAt, holdDueAt } from './hold-timing.ts';
 
 /** When the next hold for a failover is due; `Infinity` if there is none. */
 export function nextHoldAt(topology: Topology): number {
-  const { hold, master, settings, provisional } = topology;
-  if (hold || master === undefined || settings.holdTimeoutMs === undefined) return Infinity;
+  const { hold, master, provisional } = topology;
+  if (hold || master === undefined || !areHoldsEnabled(topology)) return Infinity;
   const overdueAt = provisional && !provisional.leaderLost ? provisional.expiresAt : Infinity;
   return Math.min(overdueAt, nextFailoverHoldAt(topology));
 }
@@ -60,7 +61,7 @@ export function isReplaced(topology: Topology, successor: ReportedMaster | undef
       !isMaster(topology, address) &&
       isReportedByMajority(topology, address),
   );
-  if (isOutvoted && topology.settings.holdTimeoutMs !== undefined) return true;
+  if (isOutvoted && areHoldsEnabled(topology)) return true;
   if (successor === undefined || !(isOutvoted || hasMajorityWithoutEpoch(topology, successor))) return false;
   // Hold only if the new master has failed its role check. Normally the check passes, and clients move within one round
   // trip.
@@ -75,7 +76,7 @@ export function isReplaced(topology: Topology, successor: ReportedMaster | undef
 function hasMajorityWithoutEpoch(topology: Topology, { address, supporters }: ReportedMaster): boolean {
   // Sentinels keep reporting a master that was demoted manually.
   if (topology.abandoned && sameAddress(topology.abandoned, address)) return false;
-  return supporters.length >= majorityOf(voters(topology.sentinels).length);
+  return isMajorityOfVoters(topology.sentinels, supporters.length);
 }
 
 /** Identifies the failover whose hold has begun or is due, if there is one. */

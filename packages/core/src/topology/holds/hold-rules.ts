@@ -1,7 +1,7 @@
 import { addressKey, type NodeAddress } from '../../address.ts';
 import type { ReportedMaster } from '../state/consensus.ts';
 import type { HoldReason } from '../state/follower.ts';
-import { announced, isDemoted, provisionalSince } from '../state/selectors.ts';
+import { areHoldsEnabled, announced, isDemoted, provisionalSince } from '../state/selectors.ts';
 import type { HoldCause, HoldKind, Topology } from '../state/topology.ts';
 import { fewReplicasMs } from './expected-replicas.ts';
 import { awaitsAnnouncement, dueFailoverKey, isReplaced, mayBeUndone } from './hold-causes.ts';
@@ -129,8 +129,7 @@ export function currentHoldCauses(topology: Topology, master: NodeAddress, now: 
   const causes: HoldCause[] = [];
   for (const kind of holdKinds) {
     const rule = holdRules[kind];
-    const key =
-      (rule.isRequired ?? topology.settings.holdTimeoutMs !== undefined) && rule.when(topology, situation);
+    const key = (rule.isRequired ?? areHoldsEnabled(topology)) && rule.when(topology, situation);
     if (!key) continue;
     const id = key === true ? kind : `${kind} ${key}`;
     const since = topology.holdCauses.find((one) => one.id === id)?.since ?? rule.since?.(topology) ?? now;

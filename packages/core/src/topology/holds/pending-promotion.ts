@@ -1,4 +1,4 @@
-import { activeFailover } from '../state/selectors.ts';
+import { areHoldsEnabled, activeFailover } from '../state/selectors.ts';
 import type { Observation, Topology } from '../state/topology.ts';
 
 /**
@@ -6,8 +6,8 @@ import type { Observation, Topology } from '../state/topology.ts';
  * sentinel starts a failover three timer ticks before the promotion, and selects the replica one tick before it.
  * Ticks are at least 52 ms apart.
  */
-export function finishWithinMs({ hold, settings }: Topology, observation: Observation): number | undefined {
-  if (observation.type !== 'notice' || hold || settings.holdTimeoutMs === undefined) return undefined;
+export function finishWithinMs(topology: Topology, observation: Observation): number | undefined {
+  if (observation.type !== 'notice' || topology.hold || !areHoldsEnabled(topology)) return undefined;
   if (observation.notice.kind === 'begun') return 40;
   // Clients start to queue commands about 10 ms before the promotion.
   return observation.notice.kind === 'failover' && observation.notice.stage === 'selected' ? 10 : undefined;
@@ -21,8 +21,7 @@ export function confirmUntil(topology: Topology): number {
   if (topology.hold?.awaitsPromotion) return Infinity;
   const since = activeFailover(topology)?.since ?? topology.failoverStart?.at;
   // A provisional master has no replicas yet.
-  const applies =
-    since !== undefined && !topology.provisional && topology.settings.holdTimeoutMs !== undefined;
+  const applies = since !== undefined && !topology.provisional && areHoldsEnabled(topology);
   return applies ? since + maxConfirmMs : -Infinity;
 }
 

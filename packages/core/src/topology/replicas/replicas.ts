@@ -1,5 +1,5 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
-import { majorityOf, reportingSentinels, voters } from '../state/consensus.ts';
+import { isMajorityOfVoters, reportingSentinels } from '../state/consensus.ts';
 import { countUnknownReplicas, fitnessOf } from './replica-fitness.ts';
 import { isMaster } from '../state/selectors.ts';
 import { maxRows, type Replica, type ReportedReplica } from '../replies/sentinel-messages.ts';
@@ -23,13 +23,12 @@ export function replicasOf(topology: Topology): Replica[] {
 export function countPromotableReplicas(topology: Topology): number {
   // Keep the last count while no sentinel reports, because a network partition must not lower it.
   if (reportingSentinels(topology.sentinels).length === 0) return topology.promotableReplicas;
-  const majority = majorityOf(voters(topology.sentinels).length);
   const listed = [...viewsOf(topology).values()];
   const replicas = listed.filter((views) => {
     const [replica] = views;
     if (topology.formerMasters.some(({ address }) => sameAddress(address, replica))) return false;
     // Sentinels on the other side of a partition can promote a replica that the reachable sentinels report as down.
-    return views.some(mustAcknowledge) || views.length < majority;
+    return views.some(mustAcknowledge) || !isMajorityOfVoters(topology.sentinels, views.length);
   });
   // `WAIT` also counts replicas that the sentinels do not list, which could hide a missing acknowledgement.
   const known = listed.map(([replica]) => replica);

@@ -35,7 +35,7 @@ const changeChannels = [
   '+reboot',
 ];
 
-/** The channels to subscribe to, as named in Redis's `sentinel.c`. */
+/** The channels to subscribe to, as named in Redis's `sentinel.c`. The CLI has its own list, in `watch/event.ts`. */
 export const CHANNELS: readonly string[] = [
   '+switch-master',
   '+try-failover',

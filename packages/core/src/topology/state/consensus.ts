@@ -100,11 +100,21 @@ export const reportedMasters: (sentinels: SentinelViews) => readonly ReportedMas
   },
 );
 
+/** A majority of the sentinels that this process gets reports from. In a partition, that can be a single one. */
+export function isMajorityOfReporting(sentinels: SentinelViews, count: number): boolean {
+  return count >= majorityOf(reportingSentinels(sentinels).length);
+}
+
+/** A majority of all sentinels, including the unreachable ones. Only one side of a partition can have it. */
+export function isMajorityOfVoters(sentinels: SentinelViews, count: number): boolean {
+  return count >= majorityOf(voters(sentinels).length);
+}
+
 /** Whether a majority has replied, or every sentinel has replied or failed. */
 export function mayDecide(sentinels: SentinelViews): boolean {
   const replied = reportingSentinels(sentinels).length;
   if (replied === 0) return false;
-  return replied >= majorityOf(voters(sentinels).length) || ![...sentinels.values()].some(isPending);
+  return isMajorityOfVoters(sentinels, replied) || ![...sentinels.values()].some(isPending);
 }
 
 /** Whether the sentinel has neither replied nor failed yet. */
