@@ -261,3 +261,13 @@ test('an abandoned promotion and a late announcement are not phases of the next 
   ]);
   expect(lastMove?.phases).toEqual({ selectedAt: 5000, heldAt: 5000, promotedAt: 5100, movedAt: 5100 });
 });
+
+test('a promotion keeps its time if its leader becomes known later', () => {
+  const { lastMove } = runHistory([
+    ...settled,
+    [100, lost('s3'), reports('s1', A, 1, { replicas: [listed(B)] }), isMaster(B)],
+    [500, connected('s3'), stage('s3', 'promoted', B)],
+    [600, reports('s2', B, 2), isMaster(B)],
+  ]);
+  expect(lastMove?.phases).toMatchObject({ heldAt: 100, promotedAt: 100, movedAt: 600 });
+});
