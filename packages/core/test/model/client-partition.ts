@@ -2,6 +2,9 @@ import type { Failover } from './failover.ts';
 import { client } from './network.ts';
 import type { Server } from './server.ts';
 
+/** By then, the leader has promoted the candidate. */
+const promotedMs = 200;
+
 /** By then, the sentinels have announced the candidate, and the resolver has noticed which servers it cannot reach. */
 const noticedMs = 3000;
 
@@ -12,7 +15,7 @@ const maxLeadMs = 600;
  * Cuts the client off, either from all servers, or from the candidate and later from the sentinels. The partition ends for
  * one server at a time. Returns its duration.
  */
-export function partitionClient({ leader: { world }, candidate }: Failover, extraMs: number): number {
+export function partitionClient({ leader: { world }, master, candidate }: Failover, extraMs: number): number {
   const { clock, network, random, nodes, sentinels } = world;
   const endMs = noticedMs + extraMs;
   const cut = ({ name }: Server): void => {
@@ -23,6 +26,11 @@ export function partitionClient({ leader: { world }, candidate }: Failover, extr
   else {
     cut(world.node(candidate));
     clock.after(noticedMs, () => sentinels.forEach(cut));
+  }
+  // The old master keeps its role while the sentinels cannot reach it.
+  if (random.oneIn(2)) {
+    clock.after(promotedMs, () => network.partition([master]));
+    clock.after(endMs, () => network.partition([]));
   }
   for (const { name } of [...nodes, ...sentinels])
     clock.after(endMs + random.between(0, maxLeadMs), () => network.restore(client, name));

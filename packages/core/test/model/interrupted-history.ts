@@ -11,7 +11,7 @@ import { realTimings, shortTimings } from './timings.ts';
 import { sampleMs, toleranceMs, Traffic } from './traffic.ts';
 
 const causes = ['planned', 'planned', 'crash', 'guarded crash', 'hang'] as const;
-const targets = ['leader', 'leader', 'candidate', 'master', 'bystander', 'client'] as const;
+const targets = ['leader', 'leader', 'candidate', 'master', 'bystander'] as const;
 const faults = ['crash', 'freeze', 'isolate', 'cut from the candidate', 'cut from the client'] as const;
 
 /** A failover, and one further fault during it. */
@@ -22,7 +22,7 @@ export interface InterruptedHistory {
   readonly cause: (typeof causes)[number];
   /** How long the master is down, unless the failover is planned. */
   readonly outageMs: number;
-  readonly target: (typeof targets)[number];
+  readonly target: (typeof targets)[number] | 'client';
   readonly fault: (typeof faults)[number];
   /** When the fault begins, relative to the selection of the candidate. */
   readonly faultAtMs: number;
@@ -54,6 +54,11 @@ export const interruptedHistories: fc.Arbitrary<InterruptedHistory> = fc.record(
   startMs: fc.oneof({ arbitrary: fc.constant(-causeAtMs), weight: 2 }, between(0, 4000)),
   seed: fc.noShrink(fc.integer()),
 });
+
+export const partitionHistories: fc.Arbitrary<InterruptedHistory> = interruptedHistories.map((history) => ({
+  ...history,
+  target: 'client',
+}));
 
 /** A sentinel reconnects to a node once per ping, and an outage must be able to outlast an early move. */
 const timings = { ...shortTimings, pingMs: realTimings.pingMs, downAfterMs: 2000, failoverTimeoutMs: 4000 };
@@ -131,7 +136,7 @@ function causeFailover(world: Deployment, { cause, outageMs }: InterruptedHistor
 
 function interrupt(
   { leader, candidate, master }: Failover,
-  target: Exclude<InterruptedHistory['target'], 'client'>,
+  target: (typeof targets)[number],
   { fault, faultMs }: InterruptedHistory,
 ): void {
   const { world } = leader;

@@ -12,6 +12,7 @@ describe('the model', () => {
     ['start', isFullRun ? 500 : 150],
     ['eviction', isFullRun ? 200 : 50],
     ['interrupted', isFullRun ? 300 : 100],
+    ['partition', isFullRun ? 200 : 50],
   ] as const)(
     'finds no violation: %s',
     async (kind, runs) => {

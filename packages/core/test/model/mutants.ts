@@ -212,7 +212,7 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'a master that returns gets the queue before any sentinel has replied',
     breaks: 'traffic survives',
-    kind: 'interrupted',
+    kind: 'partition',
     subject: withStep((before, observation, now) =>
       step(
         reportingSentinels(before.sentinels).length > 0 ? before : { ...before, returnedAt: undefined },
@@ -224,7 +224,7 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'a replaced master is used again once the sentinels are lost',
     breaks: 'traffic survives',
-    kind: 'interrupted',
+    kind: 'partition',
     subject: withStep((before, observation, now) => {
       const holdCauses = before.holdCauses.filter(({ kind }) => kind !== 'replaced');
       return step({ ...before, holdCauses }, observation, now);
