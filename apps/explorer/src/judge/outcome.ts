@@ -228,7 +228,9 @@ export function serverErrorOf(reply: Value | undefined): string | undefined {
 
 /** The writes that the master has, such as `0 RPUSH log t1` for one in database 0. */
 export function dataOf({ master }: World): string[] {
-  const effects = master.log.flatMap((entry) => entry.effects).filter(({ args }) => args[0] !== 'PUBLISH');
+  const effects = master.log
+    .flatMap((entry) => entry.effects)
+    .filter(({ args }) => !args[0]?.endsWith('PUBLISH'));
   return effects.map(({ database, args }) => `${database} ${args.join(' ')}`);
 }
 

@@ -159,7 +159,7 @@ export class Node {
     const effects = (from ?? this).log.slice(this.#applied, end).flatMap((entry) => entry.effects);
     this.#applied = end;
     return effects.flatMap(({ database, args }) =>
-      args[0] === 'PUBLISH' ? [] : [['SELECT', database], args],
+      args[0]?.endsWith('PUBLISH') ? [] : [['SELECT', database], args],
     );
   }
 

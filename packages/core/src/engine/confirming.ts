@@ -4,7 +4,7 @@ import type { Exchange } from './exchange.ts';
 import type { Request } from './protocol/request.ts';
 import { acceptsInternal, addInternal, beginBatch, isDenied, writeBatch } from './sending/batch.ts';
 import { addLateOffsetQuery } from './sending/late-offsets.ts';
-import { canPrecedeWait, replicatedNoOp } from './sending/waits.ts';
+import { canPrecedeWait, replicatedNoOp, shardedNoOp } from './sending/waits.ts';
 import { mayHaveWritten } from './side-effects.ts';
 import { servingConnection, type Engine } from './state.ts';
 
@@ -55,12 +55,14 @@ export function requestConfirmation(engine: Engine, connection: Connection): voi
   const replicas = Math.max(1, engine.facts.topology().promotableReplicas ?? 1);
   const draft = beginBatch(engine, connection);
   addLateOffsetQuery(draft);
-  let coversAll = true;
-  if (hasUnblockedWrite(connection))
-    addInternal(draft, replicatedNoOp, (text) => (coversAll = !text.startsWith('-')));
+  const noOp = denied.has('spublish') ? replicatedNoOp : shardedNoOp;
+  let noOpReply = '';
+  if (hasUnblockedWrite(connection)) addInternal(draft, noOp, (text) => (noOpReply = text));
   addInternal(draft, ['WAIT', `${replicas}`, `${waitTimeoutMs}`], (text) => {
-    const isValid = coversAll && !text.startsWith('-');
-    confirming.wait = isValid || isDenied(text) ? 'none' : 'failed';
+    const isValid = !noOpReply.startsWith('-') && !text.startsWith('-');
+    const needsPublish = noOp === shardedNoOp && isDenied(noOpReply);
+    if (needsPublish) denied.add('spublish');
+    confirming.wait = isValid || needsPublish || isDenied(text) ? 'none' : 'failed';
     if (isDenied(text)) denied.add('wait');
     if (isValid && Number(text.slice(1)) >= replicas) confirming.through = through;
   });

@@ -84,7 +84,7 @@ export interface Connection {
   /** The last durable write that was sent. */
   lastDurable: Exchange['durable'];
   /** The engine's own commands that the server has refused for good, and that are not sent again. */
-  readonly denied: Set<'info' | 'publish' | 'role' | 'wait' | 'xrevrange'>;
+  readonly denied: Set<'info' | 'publish' | 'role' | 'spublish' | 'wait' | 'xrevrange'>;
   /** The names for which `COMMAND INFO` was sent. */
   readonly lookedUpCommands: Set<string>;
   /** The digests of the scripts that were sent. */

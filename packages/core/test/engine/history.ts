@@ -139,7 +139,7 @@ function describe(driver: TestDriver, effect: Effect): string[] {
     case 'write':
       return [
         `to ${nameOf(effect.connection)}: ${commandsIn(effect.chunks)
-          .map((line) => (driver.isVerbose ? line : line.replace(/^(INFO|PUBLISH(?= __)).*/, '$1')))
+          .map((line) => (driver.isVerbose ? line : line.replace(/^(INFO|S?PUBLISH(?= __)).*/, '$1')))
           .join(', ')}`,
       ];
     case 'deliver':

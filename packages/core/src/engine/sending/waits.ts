@@ -12,6 +12,12 @@ import { addRewritten, addSubstitute } from './rewrite.ts';
  */
 export const replicatedNoOp: Request = createRequest(['PUBLISH', '__switchmaster__:wait', '']);
 
+/**
+ * The same, but no `PSUBSCRIBE *` receives it. It needs Redis 7 and its own permission, so it suits only a `WAIT` that can
+ * be repeated, because nothing was sent behind it.
+ */
+export const shardedNoOp: Request = createRequest(['SPUBLISH', '__switchmaster__:wait', '']);
+
 const noReplicas = { wait: Buffer.from(':0\r\n'), waitaof: Buffer.from('*2\r\n:0\r\n:0\r\n') } as const;
 
 /** Adds the client's own `WAIT` or `WAITAOF`, so that it covers the client's writes on earlier connections too. */

@@ -19,7 +19,7 @@ const popped = `${connected}
       to A: BLPOP b 0
     begin
     A: *2|$1|b|$1|x
-      to A: INFO, PUBLISH, WAIT 1 250`;
+      to A: INFO, SPUBLISH, WAIT 1 250`;
 
 const moved = `move A
       dial
@@ -197,20 +197,31 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: INFO, BLPOP b 0, INFO
       to client: :1
     A: info(20)|*2|$1|b|$1|x|info(30)
-      to A: PUBLISH, WAIT 1 250`,
+      to A: SPUBLISH, WAIT 1 250`,
   ],
   [
-    'WAIT covers a command that had blocked only behind a PUBLISH',
+    'WAIT covers a command that had blocked only behind a message',
     {},
     `${popped}
     A: info(20)|:0|:1
       to client: *2|$1|b|$1|x`,
   ],
+  ...['-NOPERM no', '-ERR unknown command'].map((error): [string, object, string] => [
+    `after ${error}, PUBLISH replaces SPUBLISH`,
+    {},
+    `${popped}
+    A: info(20)|${error}|:1
+      to A: PUBLISH, WAIT 1 250
+    A: :0|:1
+      to client: *2|$1|b|$1|x`,
+  ]),
   [
-    'if that is denied, the reply waits for the offsets at the move',
+    'if both are denied, the reply waits for the offsets at the move',
     {},
     `${popped}
     A: info(20)|-NOPERM no|:1
+      to A: PUBLISH, WAIT 1 250
+    A: -NOPERM no|:1
     promote A B 20
       dial
       close A
