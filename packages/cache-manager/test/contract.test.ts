@@ -1,4 +1,5 @@
 import { createResolver, type Resolver, type SwitchmasterError } from '@switchmaster/core';
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, startProxy, type Cluster } from '@switchmaster/testing';
 import KeyvRedis from '@keyv/redis';
 import { Redis } from 'ioredis';
@@ -152,6 +153,7 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
   });
 
   it('reports an error reply as a miss and an event, and keeps the breaker closed', async () => {
+    expectWarnings(/^GET failed: WRONGTYPE/);
     const store = await open({ breaker: { failures: 1 } });
     const errors: string[] = [];
     store.on('error', (error) => errors.push(error.message));
@@ -258,6 +260,7 @@ it('exposes its client', async () => {
 
 describe('errors', () => {
   it('thrown by a listener do not affect the operation', async () => {
+    expectWarnings(/^GET failed: WRONGTYPE/);
     const store = autoDisconnect(new SwitchmasterStore({ client: redis }));
     store.on('error', () => {
       throw new Error('listener failed');
@@ -391,6 +394,7 @@ describe('memory', () => {
   });
 
   it('drops a value that the server rejected, and the previous one', async () => {
+    expectWarnings(/^SET failed: OOM/);
     const store = autoDisconnect(
       new SwitchmasterStore({ client: redis, memory: { ttlMs: 60_000 }, ...longTimeouts }),
     );

@@ -1,5 +1,6 @@
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { Program } from '@switchmaster/test-support/program';
+import { allowWarning } from '@switchmaster/test-support/warnings';
 import {
   connectRedis,
   eventually,
@@ -196,6 +197,7 @@ describe('passwords for servers that require none', () => {
     ['5', '-ERR Client sent AUTH, but no password is set\r\n'],
     ['4', "-ERR unknown command 'AUTH'\r\n"],
   ])('work with a Redis %s sentinel next to others that require one', async (_, rejection) => {
+    allowWarning(/does not require a password/);
     await using master = await startFakeNode({ host: loopback });
     const common = { host: loopback, protocol: 2, master: addressOnly(master) } as const;
     await using open = await startFakeSentinel(common);
@@ -301,6 +303,7 @@ describe('a URL with a username and a password', () => {
   });
 
   it('may name a user that only the sentinels know, but no user that nobody knows', async () => {
+    allowWarning(/does not require a password/);
     await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
     const master = await cluster.master();
     using admin = await connectRedis(at(cluster.sentinels, 0));

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { allowWarning } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, startFakeNode, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import {
@@ -109,6 +110,7 @@ describe('clientCredentials()', () => {
     [{ username: null, password: '' }, 'app'],
     [{ username: 'default', password: 'any' }, 'default'],
   ])('falls back to the URL only if the client has no credentials: %o', async (client, user) => {
+    allowWarning(/does not require a password/);
     const url = `redis+sentinel://app:first-secret@${cluster.sentinels.map(formatAddress).join()}/${cluster.name}`;
     const lease = new ResolverLease(url, { node: { credentials: clientCredentials(() => client) } });
     await using resolver = lease.acquire({});

@@ -1,6 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { inspect } from 'node:util';
 import { closedAddress } from '@switchmaster/test-support/closed-port';
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { eventually, selfSignedCertificate, startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
@@ -145,6 +146,7 @@ describe('no secret appears in any event, error or inspected object', () => {
   });
 
   it('when a set is shared or created from a URL', async () => {
+    expectWarnings(/ignores the master name/, /does not use the URL's username and password/);
     const { sentinelUser, sentinelPassword } = secrets;
     const hosts = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join();
     const url = `redis+sentinel://${sentinelUser}:${sentinelPassword}@${hosts}/mymaster`;

@@ -1,4 +1,5 @@
 import { closedAddress } from '@switchmaster/test-support/closed-port';
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { describe, expect, it } from 'vitest';
 import { isSwitchmasterError } from '../errors.ts';
 import { createSentinelSet, isSentinelSet } from '../index.ts';
@@ -201,6 +202,7 @@ describe('a URL', () => {
     // Unescaped special characters are accepted too.
     ['redis+sentinel://app:a:b@c/d@s1', { username: 'app', password: 'a:b@c/d' }],
   ])('%s sets the sentinel credentials and TLS', (url, credentials, tls) => {
+    if ('password' in credentials) expectWarnings(/does not use the URL's username and password/);
     const shared = Object.keys(credentials).length > 0 ? { ...credentials, isShared: true } : {};
     expect(checkSet({ sentinels: url }).server).toEqual({ credentials: shared, tls, replied });
     const { plainText: _, ...node } = check({ sentinels: `${url}/mymaster` }).node;
@@ -234,6 +236,7 @@ describe('a URL', () => {
   });
 
   it('is overridden by explicit credentials and TLS options', () => {
+    expectWarnings(/does not use the URL's username and password/);
     const sentinel = { username: 'other', password: 'better', tls: { servername: 'sentinel' } };
     const { server } = checkSet({ sentinels: 'rediss+sentinel://app:secret@s1', sentinel });
     expect(server).toEqual({

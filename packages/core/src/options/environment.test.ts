@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { describe, expect, it, vi } from 'vitest';
 import { type EnvironmentKey, optionsFromEnv, envVarNamesFor } from './environment.ts';
 import { parseResolverOptions } from './deployment.ts';
@@ -18,16 +19,26 @@ const keys: readonly EnvironmentKey[] = [
 ];
 
 describe('optionsFromEnv()', () => {
-  it.each([
-    { REDIS_SENTINELS: 's1:26379, s2:5000,', REDIS_SENTINEL_NAME: 'mymaster' },
-    { REDIS_SENTINEL_HOSTS: 's1,s2:5000\r\n', REDIS_SENTINEL_MASTER_NAME: 'mymaster\r' },
-    { REDIS_SENTINEL_NODES: 's1 s2:5000', REDIS_MASTER_NAME: 'mymaster', REDIS_URL: 'redis://localhost' },
-    { REDIS_URL: 'redis+sentinel://s1,s2:5000/mymaster', REDIS_SENTINEL_NAME: 'other' },
-    { REDIS_URL: 'redis+sentinel://s1,s2:5000', REDIS_SENTINEL_NAME: 'mymaster' },
-    { REDIS_SENTINELS: 's1:26379; s2:5000;', REDIS_MASTER_NAME: 'mymaster' },
-    { REDIS_URL: 'sentinel://s1;s2:5000/mymaster', SWITCHMASTER_URL: 'redis://localhost' },
-    { SWITCHMASTER_SENTINELS: 's1,s2:5000', SWITCHMASTER_NAME: 'mymaster', REDIS_SENTINELS: 's3' },
-  ])('%o', (env) => {
+  it.each<[Record<string, string>, RegExp?]>([
+    [{ REDIS_SENTINELS: 's1:26379, s2:5000,', REDIS_SENTINEL_NAME: 'mymaster' }],
+    [{ REDIS_SENTINEL_HOSTS: 's1,s2:5000\r\n', REDIS_SENTINEL_MASTER_NAME: 'mymaster\r' }],
+    [
+      { REDIS_SENTINEL_NODES: 's1 s2:5000', REDIS_MASTER_NAME: 'mymaster', REDIS_URL: 'redis://localhost' },
+      /^REDIS_URL is ignored/,
+    ],
+    [
+      { REDIS_URL: 'redis+sentinel://s1,s2:5000/mymaster', REDIS_SENTINEL_NAME: 'other' },
+      /^REDIS_SENTINEL_NAME is ignored/,
+    ],
+    [{ REDIS_URL: 'redis+sentinel://s1,s2:5000', REDIS_SENTINEL_NAME: 'mymaster' }],
+    [{ REDIS_SENTINELS: 's1:26379; s2:5000;', REDIS_MASTER_NAME: 'mymaster' }],
+    [
+      { REDIS_URL: 'sentinel://s1;s2:5000/mymaster', SWITCHMASTER_URL: 'redis://localhost' },
+      /^SWITCHMASTER_URL is ignored/,
+    ],
+    [{ SWITCHMASTER_SENTINELS: 's1,s2:5000', SWITCHMASTER_NAME: 'mymaster', REDIS_SENTINELS: 's3' }],
+  ])('%o', (env, warning) => {
+    if (warning) expectWarnings(warning);
     expect(parseResolverOptions(optionsFromEnv(env))).toMatchObject({
       name: 'mymaster',
       source: { addresses: two },
@@ -103,6 +114,7 @@ describe('optionsFromEnv()', () => {
   });
 
   it('prefers the database of a URL', () => {
+    expectWarnings(/^REDIS_DB is ignored/);
     const databaseOf = (url: string): unknown =>
       parseResolverOptions(optionsFromEnv({ REDIS_URL: url, REDIS_DB: '2' })).database;
     expect(databaseOf('redis+sentinel://s1/mymaster/3')).toBe(3);
@@ -127,6 +139,7 @@ describe('optionsFromEnv()', () => {
     ['SWITCHMASTER_NODE_CA', btoa(pem)],
     ['SWITCHMASTER_NODE_PASSWORD_FILE', body],
   ])('does not show PEM content from %s', async (name, text) => {
+    if (name === 'SWITCHMASTER_SENTINEL_CERT') expectWarnings(/^SWITCHMASTER_SENTINEL_CERT is ignored/);
     const printed = await Promise.resolve({ REDIS_HOST: 'r1', [name]: text })
       .then(optionsFromEnv)
       .catch(inspect);

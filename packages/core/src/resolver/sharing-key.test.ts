@@ -1,3 +1,4 @@
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { expect, it } from 'vitest';
 import type { ResolverOptions, SentinelSetOptions } from '../options/types.ts';
 import { parseResolverOptions, parseSetOptions } from '../options/deployment.ts';
@@ -125,6 +126,8 @@ it.each<[boolean, string, Partial<SentinelSetOptions>, Partial<SentinelSetOption
   [false, 'another backoff', {}, { backoff: { maxMs: 5000 } }],
   [false, 'a mapAddress', {}, { mapAddress: map }],
 ])('shares a source: %s, with %s', (same, _, one, other) => {
+  if (typeof other.sentinels === 'string' && other.sentinels.includes('@'))
+    expectWarnings(/ignores the master name/, /does not use the URL's username and password/);
   const [a, b] = [parseSetOptions({ sentinels, ...one }), parseSetOptions({ sentinels, ...other })];
   expect(sourceKey(a) === sourceKey(b)).toBe(same);
 });

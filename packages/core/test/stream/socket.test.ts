@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, Socket, type AddressInfo } from 'node:net';
 import { Duplex } from 'node:stream';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createFailoverStream, createResolver, type Resolver } from '../../src/index.ts';
 import { deadAddress } from '../support.ts';
 import { rawClient } from './raw-client.ts';
@@ -188,13 +188,10 @@ test.each<[unknown, unknown, string]>([
 
 test('a stream that waits for a master without a limit says why', async () => {
   await using nowhere = createResolver({ name: 'nowhere', sentinels: [await deadAddress()] });
-  const warnings: string[] = [];
-  const record = ({ message }: Error): void => void warnings.push(message);
-  process.on('warning', record);
-  onTestFinished(() => void process.off('warning', record));
+  using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
   rawClient(nowhere);
   await expect
-    .poll(() => warnings.join(), { timeout: 30_000 })
+    .poll(() => warn.mock.calls.map(([message]) => String(message)).join(), { timeout: 30_000 })
     .toMatch(/waiting for "nowhere".*ECONNREFUSED/s);
 });
 
