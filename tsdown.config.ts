@@ -31,8 +31,13 @@ export default defineConfig({
   target: 'node20.19',
   sourcemap: true,
   plugins: [requireInCommonJs],
-  // Node.js keeps the source text of loaded modules in memory. Editors read the JSDoc from the declaration files.
-  outputOptions: { comments: { jsdoc: false }, sourcemapExcludeSources: true },
+  outputOptions: {
+    // Node.js keeps the source text of loaded modules in memory. Editors read the JSDoc from the declaration files.
+    comments: { jsdoc: false },
+    sourcemapExcludeSources: true,
+    // Rolldown may otherwise put its helpers into one entry point, which all others then load, with its optional peers.
+    codeSplitting: { groups: [{ name: 'runtime', test: /rolldown[:/]runtime/ }] },
+  },
   logLevel: 'warn',
   failOnWarn: true,
   checks: { legacyCjs: false },

@@ -28,7 +28,11 @@ const common: UserConfig = {
   logLevel: 'warn',
   checks: { legacyCjs: false },
   dts: { oxc: true },
-  outputOptions: { comments: { jsdoc: false } },
+  outputOptions: {
+    comments: { jsdoc: false },
+    // See tsdown.config.ts.
+    codeSplitting: { groups: [{ name: 'runtime', test: /rolldown[:/]runtime/ }] },
+  },
   deps: { skipNodeModulesBundle: true },
   outExtensions: ({ format }) =>
     format === 'cjs' ? { js: '.cjs', dts: '.d.cts' } : { js: '.mjs', dts: '.d.mts' },

@@ -56,19 +56,11 @@ for (const { name } of packages) {
 
   for (const entry of Object.keys(installed.exports).filter((key) => key !== './package.json')) {
     const specifier = name + entry.slice(1);
-    check(
-      name,
-      `import ${specifier}`,
-      ['--input-type=module', '-e', loading(`await import('${specifier}')`)],
-      WORK,
-    );
-    check(
-      name,
-      `require ${specifier}`,
-      ['--input-type=commonjs', '-e', loading(`require('${specifier}')`)],
-      WORK,
-    );
+    checkLoading(name, 'module', `await import('${specifier}')`);
+    checkLoading(name, 'commonjs', `require('${specifier}')`);
   }
+  for (const file of filesThatLoadAnEntry(name))
+    failures.push(`${name}: ${file} needlessly loads an entry point`);
   for (const [command, file] of Object.entries(installed.bin ?? {})) {
     check(name, `${command} --help`, [join(MODULES, name, file), '--help'], WORK);
   }
@@ -78,8 +70,22 @@ for (const failure of failures) console.error(`FAILED ${failure}`);
 console.log(`${packages.length} packages checked, ${failures.length} problems`);
 process.exitCode = failures.length === 0 ? 0 : 1;
 
-function loading(expression) {
-  return `if (Object.keys(${expression}).length === 0) throw new Error('it exports nothing')`;
+/**
+ * Loads an entry point as the first module of a process, and fails on any output. Node.js only warns about a circular
+ * `require()`.
+ */
+function checkLoading(name, format, expression) {
+  const program = `if (Object.keys(${expression}).length === 0) throw new Error('it exports nothing')`;
+  const { ok, output } = run(process.execPath, [`--input-type=${format}`, '-e', program], WORK);
+  report(name, expression, { ok: ok && output === '', output });
+}
+
+/** A `require()` of another entry point whose result is unused fails for users who lack that one's optional peers. */
+function filesThatLoadAnEntry(name) {
+  const dist = join(MODULES, name, 'dist');
+  return readdirSync(dist, { recursive: true })
+    .filter((file) => file.endsWith('.cjs'))
+    .filter((file) => /^require\("\..*\/index\.cjs"\);$/m.test(readFileSync(join(dist, file), 'utf8')));
 }
 
 function readJson(path) {
@@ -102,7 +108,10 @@ function mustRun(command, args, cwd) {
 }
 
 function check(name, what, args, cwd = ROOT) {
-  const { ok, output } = run(process.execPath, args, cwd);
+  report(name, what, run(process.execPath, args, cwd));
+}
+
+function report(name, what, { ok, output }) {
   console.log(`${ok ? 'ok    ' : 'FAILED'} ${name}: ${what}`);
   if (ok) return;
   failures.push(`${name}: ${what}`);
