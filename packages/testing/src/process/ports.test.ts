@@ -1,12 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { createServer } from 'node:net';
-import { tmpdir, userInfo } from 'node:os';
+import os, { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { eventually } from '../eventually.ts';
 import { Reservations } from './ports.ts';
 
-const folder = join(tmpdir(), `switchmaster-reserved-${userInfo().uid}`);
+const folder = join(tmpdir(), `switchmaster-reserved-${process.getuid?.() ?? -1}`);
 
 function held(): string[] {
   return existsSync(folder) ? readdirSync(folder) : [];
@@ -20,6 +21,21 @@ test('a reserved port is free and below the ephemeral range', async () => {
   const server = createServer().listen(port, '127.0.0.1');
   await new Promise((resolve) => server.once('listening', resolve));
   await new Promise((resolve) => server.close(resolve));
+  reservations.release();
+});
+
+test('a user ID without an entry in /etc/passwd can reserve a port', async () => {
+  const userInfo = vi.spyOn(os, 'userInfo').mockImplementation(() => {
+    throw new Error('uv_os_get_passwd returned ENOENT');
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    userInfo.mockRestore();
+    syncBuiltinESMExports();
+  });
+  const reservations = new Reservations();
+  const port = await reservations.port('127.0.0.1');
+  expect(held()).toContain(`port-${port}`);
   reservations.release();
 });
 

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir, userInfo } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 // Below the ephemeral port ranges of Linux (32768–60999) and macOS (49152–65535), so that the port of a killed server
@@ -18,7 +18,7 @@ export const documentedPorts: readonly number[] = [26_379, 26_380, 26_381];
  * reconfigure the wrong server.
  */
 export class Reservations {
-  readonly #folder: string = join(tmpdir(), `switchmaster-reserved-${userInfo().uid}`);
+  readonly #folder: string = join(tmpdir(), `switchmaster-reserved-${process.getuid?.() ?? -1}`);
   readonly #reserved = new Set<string>();
 
   /** Reserves a port that is free on all of `hosts`. */
