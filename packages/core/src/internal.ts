@@ -1,6 +1,6 @@
 // `@switchmaster/core/internal`: for the other switchmaster packages only. It may change in any release.
 
-export { preloadSettings } from './adapter/preload.ts';
+export { logRestrictions, preloadSettings } from './adapter/preload.ts';
 export { nextId } from './cross-copy.ts';
 export { debug } from './debug.ts';
 export { minDownAfterMs } from './guard/blockers.ts';
@@ -48,5 +48,6 @@ export { commandInfo } from './commands/table.ts';
 export { isPromotionExpected } from './event-loop/event-loop-lag.ts';
 export { encodeCommand } from './wire/resp/encoder.ts';
 export { MessageCounter } from './wire/resp/message-counter.ts';
+export { parseLocation } from './options/addresses.ts';
 export { diagnose } from './resolver/diagnose.ts';
 export { remainingPublishDelayMs } from './stream/facts.ts';

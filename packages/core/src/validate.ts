@@ -1,4 +1,5 @@
 import { maxTimeoutMs } from './clock.ts';
+import { closestName } from './closest-name.ts';
 import { SwitchmasterError } from './errors.ts';
 
 /** The `INVALID_OPTION` error for an option with an invalid value. */
@@ -7,8 +8,8 @@ export function invalid(option: string, expected: string, got: string): Switchma
 }
 
 /**
- * Formats a value for an error message. A string that may be a URL with a password is hidden. For secrets, use {@link
- * kindOf}.
+ * Formats a value for an error message. A string that may be a URL with a password is hidden. For secrets, use
+ * {@link kindOf}.
  */
 export function show(value: unknown): string {
   if (typeof value === 'string')
@@ -49,6 +50,13 @@ export function flag(value: unknown, option: string, fallback: boolean): boolean
   throw invalid(option, 'true or false', show(value));
 }
 
+/** Checks only one method, so that a test can pass a stub. */
+export function checkResolver(value: unknown, method: 'connect' | 'follow', caller: string): void {
+  if (typeof (value as Record<string, unknown> | undefined)?.[method] === 'function') return;
+  const message = `${caller} expects a resolver from createResolver(), got ${kindOf(value)}`;
+  throw new SwitchmasterError('INVALID_OPTION', message);
+}
+
 /** Describes an explicit `undefined`, which usually comes from `process.env`. */
 export const unset = 'undefined (is an environment variable not set?)';
 
@@ -82,7 +90,10 @@ export function knownKeys(
   }
   const fixes = [...keysByHint].map(([hint, keys]) => {
     const fix = typeof hint === 'string' ? hint : hint(keys.join(', '));
-    return keysByHint.size === 1 ? `; ${fix}` : `\n- ${quoted(keys)}: ${fix}`;
+    // A hint that lists all names has no specific advice.
+    const meant = fix.includes(known.join(', ')) ? keys.flatMap((key) => closestName(key, known) ?? []) : [];
+    const guess = meant.length > 0 ? ` (did you mean ${quoted(meant)}?)` : '';
+    return keysByHint.size === 1 ? `${guess}; ${fix}` : `\n- ${quoted(keys)}${guess}: ${fix}`;
   });
   const problem = `unknown option${unknown.length > 1 ? 's' : ''} ${quoted(unknown)} in ${context}`;
   throw new SwitchmasterError('INVALID_OPTION', problem + fixes.join(''));

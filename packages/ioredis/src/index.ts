@@ -7,7 +7,7 @@ import {
   type ServerOptions,
 } from '@switchmaster/core';
 import { parseDurable, parseReadReplicas, ResolverLease } from '@switchmaster/core/adapter';
-import { checkDeploymentKeys, checkFirstArgument, nextId } from '@switchmaster/core/internal';
+import { checkDeploymentKeys, checkFirstArgument, nextId, validate } from '@switchmaster/core/internal';
 import type { Redis, RedisOptions } from 'ioredis';
 import { FailoverConnector } from './connector/connector.ts';
 import { graceMs, type ResolverSource } from './connector/source.ts';
@@ -94,6 +94,7 @@ export function createRedis(
 ): unknown {
   checkFirstArgument(resolver, 'createRedis');
   const { client: Class = loadIoredis(), role, durable, readReplicas, ...own } = options;
+  if (typeof Class !== 'function') throw validate.invalid('client', 'a class', validate.kindOf(Class));
   rejectSentinelOptions(own, defaultOptionsOf(Class));
   const switchmaster: ClientOptions['switchmaster'] = {
     durable: durable && parseDurable(durable, roleOf(role)),

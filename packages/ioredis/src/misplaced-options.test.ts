@@ -16,8 +16,9 @@ test('the error for misplaced options shows where they go', () => {
     '{ ...sentinelConnection({ … }), maxRetriesPerRequest, db }',
   );
   expect(() => createRedis({ sentinals: [] } as never)).toThrow(
-    'second argument; valid options: sentinels, ',
+    '(did you mean `sentinels`?); client options go in the second argument; valid options: sentinels, ',
   );
+  expect(() => createRedis(deployment, { client: {} as never })).toThrow('`client`: expected a class');
   expect(() => createRedis(undefined as never)).toThrow('createRedis() expects options or a URL');
   expect(() => createRedis(deployment, deployment as object)).toThrow(
     /`sentinels`.*`name`.*first argument of createRedis/,

@@ -83,3 +83,11 @@ describe("ioredis' options for Sentinel", () => {
     expect(usesTls({ ...required, tls: {} })).toBe(false);
   });
 });
+
+it.each([
+  ['s1:26379', '`sentinels`: expected an array of { host, port }, got a string'],
+  [{ host: 's1' }, '`sentinels`: expected an array of { host, port }, got an object'],
+  [[null], '`sentinels[0]`: expected { host, port }, got null'],
+])('the sentinels %j are an invalid option', (sentinels, message) => {
+  expect(() => resolverOptions({ sentinels: sentinels as never })).toThrow(message);
+});

@@ -6,6 +6,7 @@ import {
   type NodeAddress,
   type ResolverOptions,
 } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 import { credentialsIn } from './credentials.ts';
 import type { PreferredSlaves } from './preferred-slaves.ts';
 
@@ -52,13 +53,13 @@ export function resolverOptions(
   options: SentinelOptions,
   providers?: Record<'node' | 'sentinel', CredentialsProvider>,
 ): ResolverOptions {
-  const { sentinels, name, natMap, family } = options;
+  const { name, natMap, family } = options;
   const credentials = (server: 'node' | 'sentinel'): Server =>
     providers ? { credentials: providers[server] } : credentialsIn(options, server);
   const dns = { lookup: lookups.get(family ?? 0) };
   return {
     name: name ? String(name) : undefined,
-    sentinels: (sentinels ?? []).map(sentinelAddress),
+    sentinels: sentinelAddresses(options),
     sentinel: {
       ...credentials('sentinel'),
       tls: tlsOf(options.sentinelTLS),
@@ -127,7 +128,15 @@ export function rejectSentinelOptions(
   throw new SwitchmasterError('INVALID_OPTION', [...problems, fix].join(' '));
 }
 
-export function sentinelAddress({ host = '127.0.0.1', port }: SentinelEndpoint): NodeAddress {
+export function sentinelAddresses({ sentinels }: SentinelOptions): NodeAddress[] {
+  if (Array.isArray(sentinels)) return sentinels.map(sentinelAddress);
+  throw validate.invalid('sentinels', 'an array of { host, port }', validate.kindOf(sentinels));
+}
+
+function sentinelAddress(endpoint: SentinelEndpoint | null | undefined, index: number): NodeAddress {
+  if (endpoint === null || endpoint === undefined)
+    throw validate.invalid(`sentinels[${index}]`, '{ host, port }', String(endpoint));
+  const { host = '127.0.0.1', port } = endpoint;
   return { host: host || 'localhost', port: Number(port || 26_379) };
 }
 

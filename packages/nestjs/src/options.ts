@@ -32,7 +32,10 @@ export interface SwitchmasterOptions extends ResolverOptions {
   readonly startup?: Startup | undefined;
   /** How long `startup` waits, in milliseconds. Default: 5000. */
   readonly startupTimeoutMs?: number | undefined;
-  /** How long shutdown waits for in-flight commands before it destroys a client, in milliseconds. Default: 2000. */
+  /**
+   * How long shutdown waits for a master, and then for in-flight commands, before it destroys a client, in milliseconds.
+   * Default: 2000, but open requests and hooks get up to 15 s for a master while the sentinels can promote a replica.
+   */
   readonly shutdownTimeoutMs?: number | undefined;
   /** Whether to log failovers and errors with Nest's `Logger`. Default: `true`. */
   readonly logger?: boolean | undefined;
@@ -51,8 +54,11 @@ export interface SwitchmasterOptions extends ResolverOptions {
   onClientCreated?(this: void, client: object, reference: RedisReference): unknown;
 }
 
+// The `Omit` keeps the hover text of the options, as in `Deployment`.
 /** {@link SwitchmasterOptions}, or the same with `nodes` or `url` instead of `sentinels`. */
-export type SwitchmasterConnectionOptions = SwitchmasterOptions | WithNodesOrUrl<SwitchmasterOptions>;
+export type SwitchmasterConnectionOptions =
+  | (Omit<SwitchmasterOptions, 'sentinels'> & Pick<SwitchmasterOptions, 'sentinels'>)
+  | WithNodesOrUrl<SwitchmasterOptions>;
 
 /** The options that Nest needs synchronously. With `forRootAsync()`, they go next to the factory. */
 export interface SwitchmasterExtras {

@@ -37,6 +37,7 @@ export type ReconnectStrategy = (retries: number, cause: Error) => false | Error
 /** The options of a node-redis client, without those that set an address, and with those of switchmaster. */
 export type FollowingOptions<Own> = Omit<Own, Extract<keyof Own, 'url' | 'socket' | `maint${string}`>> &
   SwitchmasterClientOptions & {
+    /** Timeouts and the reconnect strategy. The resolver supplies the address and TLS. */
     readonly socket?: SocketOptions | undefined;
     /** With `replica`, the client connects to a healthy replica, or to the master if there is none. Default: `master`. */
     readonly role?: 'master' | 'replica' | undefined;

@@ -1,12 +1,8 @@
 import { once } from 'node:events';
-import { createServers, isSwitchmasterError } from '@switchmaster/core';
+import { createResolver, createServers, isSwitchmasterError, type Resolver } from '@switchmaster/core';
 import { createProxy, type CreatedProxy, type ProxyOptions } from '@switchmaster/proxy';
 import { type Command, InvalidArgumentError } from 'commander';
-import {
-  addConnectionOptions,
-  readConnectionOptions,
-  type ConnectionOptions,
-} from '../connection-options.ts';
+import { addConnectionOptions, readConnectionOptions } from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { createOutput } from '../output.ts';
@@ -81,9 +77,11 @@ export function registerProxy(program: Command, context: Context): void {
   addConnectionOptions(command).action(async (options: Options) => {
     const deployment = await readConnectionOptions(command, context);
     const settings = await proxyOptions(options);
-    const proxy = await start(deployment, settings);
+    await using resolver = createResolver(deployment);
+    const starting = start(resolver, settings);
     const output = createOutput(context, options);
-    logProxyEvents(proxy, output);
+    logProxyEvents(resolver, starting, output);
+    const proxy = await starting;
     const pauses = logPauses(proxy, createServers(deployment), output, context.signal);
     if (settings.tls)
       await watchCertificate(options, settings.tls, certificateRenewer(proxy, output), context.signal);
@@ -111,9 +109,9 @@ function durableOptions({ durable, durableTimeoutMs }: Options): ProxyOptions['d
 }
 
 /** Starts the proxy. In its errors, option names are replaced with the matching command-line flags. */
-async function start(deployment: ConnectionOptions, options: ProxyOptions): Promise<CreatedProxy> {
+async function start(resolver: Resolver, options: ProxyOptions): Promise<CreatedProxy> {
   try {
-    return await createProxy(deployment, options);
+    return await createProxy(resolver, options);
   } catch (cause) {
     if (!isSwitchmasterError(cause) || cause.code !== 'INVALID_OPTION') throw cause;
     const flag = (_: string, name: string): string =>

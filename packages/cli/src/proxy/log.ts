@@ -4,6 +4,7 @@ import {
   formatAddress,
   isSwitchmasterError,
   type LossEvent,
+  type Resolver,
   type Servers,
   type SwitchmasterError,
 } from '@switchmaster/core';
@@ -14,22 +15,21 @@ import { clockMs, type WatchEvent } from '../watch/event.ts';
 import { formatEvent } from '../watch/format.ts';
 import type { CertificateListener } from './certificate.ts';
 
-/** Logs the proxy's addresses, then master changes, lost writes and errors. */
-export function logProxyEvents(proxy: Proxy, output: Output): void {
-  const { address, replicas, status, resolver } = proxy;
-  output.json({ type: 'listening', at: clockMs(), address, replicas, status });
-  output.text(line(clockMs(), `listening on ${formatBoundAddress(address)}`));
-  if (replicas) output.text(line(clockMs(), `routing reads to replicas on ${formatBoundAddress(replicas)}`));
-  if (status)
-    output.text(line(clockMs(), `serving /livez, /readyz and /metrics on ${formatBoundAddress(status)}`));
-  const log = (event: WatchEvent): void => {
+/** Logs the proxy's addresses, then master changes, lost writes, denied commands and errors. */
+export function logProxyEvents(resolver: Resolver, starting: Promise<Proxy>, output: Output): void {
+  // The sentinels may reply before the proxy listens, and most events are not repeated.
+  const listening = starting.then((proxy) => logAddresses(proxy, output)).catch(() => 'failed');
+  const write = async (event: { type: string; at: number }, text: string): Promise<void> => {
+    if ((await listening) === 'failed') return;
     output.json(event);
-    output.text(line(event.at, formatEvent(event).text));
+    output.text(line(event.at, text));
   };
+  const log = (event: WatchEvent): void => void write(event, formatEvent(event).text);
   resolver.on('hold', (event) => log({ type: 'hold', ...event }));
   resolver.on('release', (event) => log({ type: 'release', ...event }));
   resolver.on('switch', (event) => log({ type: 'switch', ...event }));
   onLostWrites(resolver, (event) => log({ type: 'loss', ...event }));
+  resolver.on('restricted', (event) => void write({ type: 'restricted', ...event }, event.message));
   const logError = ({ code, message }: SwitchmasterError): void =>
     log({ type: 'trouble', at: clockMs(), code, message });
   resolver.on('error', logError);
@@ -40,8 +40,16 @@ export function logProxyEvents(proxy: Proxy, output: Output): void {
   });
 }
 
+function logAddresses({ address, replicas, status }: Proxy, output: Output): void {
+  output.json({ type: 'listening', at: clockMs(), address, replicas, status });
+  output.text(line(clockMs(), `listening on ${formatBoundAddress(address)}`));
+  if (replicas) output.text(line(clockMs(), `routing reads to replicas on ${formatBoundAddress(replicas)}`));
+  if (status)
+    output.text(line(clockMs(), `serving /livez, /readyz and /metrics on ${formatBoundAddress(status)}`));
+}
+
 /** Reports a known or possible loss when it is first seen, and when it is final. The event repeats every second. */
-function onLostWrites(resolver: Proxy['resolver'], listener: (event: LossEvent) => void): void {
+function onLostWrites(resolver: Resolver, listener: (event: LossEvent) => void): void {
   let lastSign: number | undefined = 0;
   resolver.on('switch', () => (lastSign = 0));
   resolver.on('loss', (event) => {

@@ -1,3 +1,6 @@
+import { subscribe } from 'node:diagnostics_channel';
+import type { RestrictedEvent } from '../topology/reporting/events.ts';
+
 /** What the preload hooks of all adapters have in common. */
 export interface PreloadSettings {
   readonly isEnabled: boolean;
@@ -5,10 +8,12 @@ export interface PreloadSettings {
   readonly log: (line: string) => void;
 }
 
+/** Shared by the hooks of a process, because each sees the denied commands of all resolvers. */
+const logged = new Set<string>();
+
 /** Reads `SWITCHMASTER_REGISTER`: `off` disables a preload hook, and `quiet` its log lines. */
 export function preloadSettings(): PreloadSettings {
   const setting = process.env['SWITCHMASTER_REGISTER']?.trim().toLowerCase() ?? '';
-  const logged = new Set<string>();
   return {
     isEnabled: !['off', '0', 'false', 'no'].includes(setting),
     log(line) {
@@ -17,4 +22,9 @@ export function preloadSettings(): PreloadSettings {
       process.stderr.write(`switchmaster: ${line}\n`);
     },
   };
+}
+
+/** Logs each command that a server denies, because an application with a hook has no resolver to listen to. */
+export function logRestrictions(log: PreloadSettings['log']): void {
+  subscribe('switchmaster:restricted', (event) => log((event as RestrictedEvent).message));
 }

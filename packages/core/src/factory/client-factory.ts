@@ -2,6 +2,7 @@ import { keepProcessAlive } from '../clock.ts';
 import { allowsReads } from '../cross-copy.ts';
 import { SwitchmasterError, toSentence } from '../errors.ts';
 import type { Resolver } from '../resolver/resolver.ts';
+import { checkResolver } from '../validate.ts';
 import { throwIfAborted, untilAborted } from '../waiters.ts';
 import { CallQueue } from './call-queue.ts';
 import { ClientManager } from './client-manager.ts';
@@ -24,6 +25,7 @@ export function createClientFactory<Client>(
   resolver: Resolver,
   options: ClientFactoryOptions<Client>,
 ): ClientFactory<Client> {
+  checkResolver(resolver, 'follow', 'createClientFactory()');
   const settings = settingsOf(options);
   const clients = new ClientManager(resolver, settings);
   let isClosed = false;

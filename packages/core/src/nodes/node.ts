@@ -101,9 +101,10 @@ function loadingError(endpoint: Endpoint): SwitchmasterError {
 }
 
 function notANodeError(endpoint: Endpoint, isUnknown = false): SwitchmasterError {
+  const hint = endpoint.isStandalone ? '. Use a `redis+sentinel://` URL, or `sentinels`' : '';
   const problem = isUnknown
     ? 'replies to ROLE with neither master nor replica'
-    : 'is a sentinel, not a Redis node';
+    : `is a sentinel, not a Redis node${hint}`;
   const message = toSentence(`${describeEndpoint(endpoint)} ${problem}`);
   return new SwitchmasterError('ROLE_MISMATCH', message);
 }

@@ -16,7 +16,10 @@ describe('the guard options', () => {
   it.each([
     ['yes', "`guard`: expected true, false or { graceMs, silentMs, dryRun }, got 'yes'"],
     [null, '`guard`: expected true, false or { graceMs, silentMs, dryRun }, got null'],
-    [{ grace: 1 }, 'unknown option `grace` in `guard`; valid options: graceMs, silentMs, dryRun'],
+    [
+      { grace: 1 },
+      'unknown option `grace` in `guard` (did you mean `graceMs`?); valid options: graceMs, silentMs, dryRun',
+    ],
     [{ graceMs: 0 }, '`guard.graceMs`: expected a duration in milliseconds greater than 0, got 0'],
     [{ silentMs: true }, '`guard.silentMs`: expected a duration in milliseconds greater than 0, got true'],
     [{ dryRun: 1 }, '`guard.dryRun`: expected true or false, got 1'],

@@ -4,20 +4,26 @@ import { hasBrand, resolverBrand } from '../cross-copy.ts';
 import { SwitchmasterError } from '../errors.ts';
 import { knownKeys, unset, type Hint } from '../validate.ts';
 import { clientOptionNames, replacementFor } from './hints.ts';
+import type { ResolverOptions } from './types.ts';
 
 export const setOnlyNames = ['sentinel', 'pingIntervalMs', 'refreshIntervalMs', 'backoff'] as const;
-const dialNames = ['mapAddress', 'connectTimeoutMs', 'commandTimeoutMs', 'credentialsTimeoutMs'];
+const dialNames = ['mapAddress', 'connectTimeoutMs', 'commandTimeoutMs', 'credentialsTimeoutMs'] as const;
+type SetName = 'sentinels' | (typeof dialNames | typeof setOnlyNames)[number];
 export const setNames: readonly string[] = ['sentinels', ...dialNames, ...setOnlyNames];
-const monitorNames = ['switchOn', 'hold', 'onMinority', 'roleIntervalMs', 'discoveryTimeoutMs', 'guard'];
-export const resolverNames: readonly string[] = [
-  ...setNames,
-  'name',
-  'node',
-  ...monitorNames,
-  'prefer',
-  'nodes',
-  'url',
-];
+const resolverOnlyNames = Object.keys({
+  name: 0,
+  node: 0,
+  switchOn: 0,
+  hold: 0,
+  onMinority: 0,
+  roleIntervalMs: 0,
+  discoveryTimeoutMs: 0,
+  guard: 0,
+  prefer: 0,
+  nodes: 0,
+  url: 0,
+} satisfies Record<Exclude<keyof ResolverOptions, SetName> | 'nodes' | 'url', 0>);
+export const resolverNames: readonly string[] = [...setNames, ...resolverOnlyNames];
 
 /** A function that takes resolver options, as its errors describe it. */
 export interface Caller {

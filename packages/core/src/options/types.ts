@@ -8,7 +8,7 @@ import type { ServerOptions } from './server.ts';
 export interface ConnectionTimeouts {
   /** The timeout for opening a connection, including the TLS handshake, in milliseconds. Default 1000. */
   readonly connectTimeoutMs?: number | undefined;
-  /** The timeout for each command that the resolver itself sends, in milliseconds. Default 1000. */
+  /** The timeout for the resolver's own commands, in milliseconds. It is not the client's `commandTimeout`. Default 1000. */
   readonly commandTimeoutMs?: number | undefined;
   /** The timeout for a call of `credentials()`, in milliseconds. Default 5000. */
   readonly credentialsTimeoutMs?: number | undefined;
@@ -117,8 +117,12 @@ export type NodesOrUrl =
 export type WithNodesOrUrl<Options extends object = ResolverOptions> = Omit<Options, 'sentinels'> &
   NodesOrUrl;
 
+// Editors show an option's text only if all members of a union share its declaration, here through the same `Omit`.
 /** Describes a Redis deployment, with or without Sentinel: resolver options or a URL. */
-export type Deployment = ResolverOptions | WithNodesOrUrl | string;
+export type Deployment =
+  | (Omit<ResolverOptions, 'sentinels'> & Pick<ResolverOptions, 'sentinels'>)
+  | WithNodesOrUrl
+  | string;
 
 /** The option `hold`. */
 export interface HoldOptions {

@@ -17,6 +17,7 @@ import { fitnessOf, type Fitness } from '../topology/replicas/replica-fitness.ts
 import { safeUntil } from '../topology/holds/safe-until.ts';
 import { isForeignNode, isNewInstance } from '../topology/identity/node-identity.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
+import { reportedMasters } from '../topology/state/consensus.ts';
 import { areHoldsEnabled, isMaster } from '../topology/state/selectors.ts';
 import { busyMaster } from '../nodes/busy.ts';
 import { foreignNodeError, type NodeEndpoint } from '../nodes/node.ts';
@@ -35,7 +36,7 @@ import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { FailoverTrace } from './failover-trace.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
-import { logEvent } from './log-event.ts';
+import { logDiagnosis, logEvent } from './log-event.ts';
 import { TickTimer } from './tick-timer.ts';
 import { Subscribers, type Subscriber } from './subscribers.ts';
 import { monitorKey } from './sharing-key.ts';
@@ -70,6 +71,7 @@ export class MasterMonitor {
   #lastSwitch: SwitchEvent | undefined;
   readonly #acknowledgements = new Acknowledgements(() => this.#nodeMonitors.poll(this.#topology.master));
   readonly #timer = new TickTimer(() => this.observe({ type: 'tick' }));
+  #loggedDiagnosis: string | undefined;
   #closed = false;
 
   /** Returns the shared monitor for these options, or creates it. It closes when its last subscriber leaves. */
@@ -98,8 +100,8 @@ export class MasterMonitor {
       (address) => this.endpoint(address),
       options.roleIntervalMs,
       (address, { role, ...rest }) => {
-        if (role.kind === 'unreachable')
-          this.#subscribers.forEach((subscriber) => subscriber.onNodeUnreachable(role.error));
+        if (role.kind === 'unreachable' && this.#isReportedMaster(address))
+          this.#subscribers.forEach((subscriber) => subscriber.onMasterUnreachable(role.error));
         this.observe({ type: 'role', address, role, ...rest });
       },
       (address, why) => this.#subscribers.forEach((subscriber) => subscriber.onStaleSockets(address, why)),
@@ -236,6 +238,10 @@ export class MasterMonitor {
     return diagnoseRejectedWrites(this.#options.name, this.#topology);
   }
 
+  #isReportedMaster(address: NodeAddress): boolean {
+    return reportedMasters(this.#topology.sentinels).some((one) => sameAddress(one.address, address));
+  }
+
   /** Runs on every `ROLE` reply, before a client gets the socket. */
   #verify(endpoint: Endpoint, role: NodeRole): void {
     const { address } = endpoint;
@@ -277,6 +283,7 @@ export class MasterMonitor {
     if (withinMs !== undefined) this.#subscribers.forEach((subscriber) => subscriber.prepare(withinMs));
     const [from, to] = [topology.master, imminentMaster(before, topology, at)];
     if (from && to) this.#subscribers.forEach((subscriber) => subscriber.expectMove(from, to));
+    this.#loggedDiagnosis = logDiagnosis(this.#options.name, topology, this.#loggedDiagnosis);
     this.#guard?.observe(topology, observation);
     this.#subscribers.forEach((subscriber) => subscriber.onUpdate());
   }

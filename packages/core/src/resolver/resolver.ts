@@ -108,7 +108,7 @@ class MasterResolver implements Resolver {
         prepare: (finishWithinMs) => this.#followers.prepare(finishWithinMs),
         expectMove: (from, to) => this.#openSpares(to, this.#sockets.to(from).length),
         emit: (name, event) => this.#emitter.emit(name, event),
-        onNodeUnreachable: (error) => this.#reportStartupError(error),
+        onMasterUnreachable: (error) => this.#reportStartupError(error),
         onStaleSockets: (address, reason) =>
           reason === 'address-reused'
             ? this.#sockets.destroyAll(address)

@@ -15,8 +15,8 @@ export interface Subscriber {
   /** Clients are about to move between these nodes. */
   expectMove(from: NodeAddress, to: NodeAddress): void;
   emit<Name extends keyof ResolverEvents>(name: Name, event: ResolverEvents[Name]): void;
-  /** A node's role check failed. */
-  onNodeUnreachable(error: Error): void;
+  /** The role check of a node that is reported as the master failed. */
+  onMasterUnreachable(error: Error): void;
   /** Clients' sockets to this node may be stale. */
   onStaleSockets(address: NodeAddress, why: StaleSocketReason): void;
   /** An observation was processed, so waiting calls should check their condition again. */

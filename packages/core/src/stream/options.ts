@@ -1,7 +1,7 @@
 import { now } from '../clock.ts';
 import { RecentWrites } from '../connection/recent-writes.ts';
 import type { EngineOptions } from '../engine/state.ts';
-import { SwitchmasterError } from '../errors.ts';
+import type { SwitchmasterError } from '../errors.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import { parseReplicaSelector } from '../options/client.ts';
 import {
@@ -13,7 +13,7 @@ import {
 } from '../options/client.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/state/follower.ts';
-import { duration, flag, invalid, kindOf, knownKeys, oneOf, show } from '../validate.ts';
+import { checkResolver, duration, flag, invalid, knownKeys, oneOf, show } from '../validate.ts';
 import type { Credentials } from '../auth/credentials.ts';
 
 /** Returns the credentials that the client would use for a new connection. */
@@ -53,52 +53,60 @@ export interface FailoverStreamOptions {
 
 /** Further options of {@link createFailoverStream}, for adapters of client libraries. */
 export interface AdapterStreamOptions extends FailoverStreamOptions {
-  /** How long the first connection may take, in milliseconds. Default: no limit. */
+  /** For adapters. How long the first connection may take, in milliseconds. Default: no limit. */
   readonly connectTimeoutMs?: number | undefined;
   /**
-   * Reports a failed connection attempt instead of waiting for a master. For libraries that count retries themselves.
+   * For adapters. Reports a failed connection attempt instead of waiting for a master. For libraries that count retries
+   * themselves.
    */
   readonly failFast?: boolean | undefined;
-  /** With `failFast`: called with the reason while no sentinel reports a usable server. */
+  /** For adapters. With `failFast`: called with the reason while no sentinel reports a usable server. */
   readonly onWaiting?: ((reason: SwitchmasterError) => void) | undefined;
   /**
-   * With `readReplicas`: share one instance between streams, such as those of a pool, for read-your-writes consistency
-   * across them.
+   * For adapters. With `readReplicas`: share one instance between streams, such as those of a pool, for read-your-writes
+   * consistency across them.
    */
   readonly recentWrites?: RecentWrites | undefined;
-  /** With `readReplicas`: further commands that go to the replica, in lowercase. */
+  /** For adapters. With `readReplicas`: further commands that go to the replica, in lowercase. */
   readonly replicaCommands?: readonly string[] | undefined;
   /**
-   * If `false`, the connection is not authenticated as the resolver's user, and the client must authenticate itself.
-   * Default: `true`.
+   * For adapters. If `false`, the connection is not authenticated as the resolver's user, and the client must authenticate
+   * itself. Default: `true`.
    */
   readonly shareCredentials?: boolean | undefined;
-  /** Calls `credentials` for each new connection, and uses the result even if it names another user. */
+  /** For adapters. Calls `credentials` for each new connection, and uses the result even if it names another user. */
   readonly replacesUser?: boolean | undefined;
   /**
-   * With `inFlight: 'resend'`: whether a command that may have run is resent. If not, it gets an `IN_DOUBT` error. The
-   * name is in lowercase.
+   * For adapters. With `inFlight: 'resend'`: whether a command that may have run is resent. If not, it gets an `IN_DOUBT`
+   * error. The name is in lowercase.
    */
   readonly isResendable?: ((commandName: string) => boolean) | undefined;
   /**
-   * For a library that reconnects by itself: the closed stream that this one replaces. The connection keeps its name,
-   * and `readReplicas` and `WAIT` take the earlier writes into account.
+   * For adapters. With a library that reconnects by itself: the closed stream that this one replaces. The connection keeps
+   * its name, and `readReplicas` and `WAIT` take the earlier writes into account.
    */
   readonly previous?: object | undefined;
   /**
-   * For a library that gives up on a blocking command after its timeout, but keeps the connection. If a failover delays
-   * such a command by this many milliseconds more than its timeout, it returns null instead of taking an item.
+   * For adapters. With a library that gives up on a blocking command after its timeout, but keeps the connection. If a
+   * failover delays such a command by this many milliseconds more than its timeout, it returns null instead of taking an
+   * item.
    */
   readonly blockingGraceMs?: number | undefined;
-  /** @internal The library's own timeouts that run while a command is queued. They shorten the delay of messages. */
+  /**
+   * @internal For adapters. The library's own timeouts that run while a command is queued. They shorten the delay of
+   * messages.
+   */
   readonly clientTimeoutsMs?: readonly (number | undefined)[] | undefined;
-  /** Returns the number and size of the commands queued in the client library, for the resolver's `resume` event. */
+  /**
+   * For adapters. Returns the number and size of the commands queued in the client library, for the resolver's `resume`
+   * event.
+   */
   readonly waiting?: (() => HeldCommands | undefined) | undefined;
-  /** Called with the number of commands that were just sent. */
+  /** For adapters. Called with the number of commands that were just sent. */
   readonly onSent?: ((commands: number) => void) | undefined;
-  /** Called when the stream's `unreadBytes` may have changed. */
+  /** For adapters. Called when the stream's `unreadBytes` may have changed. */
   readonly onReceived?: (() => void) | undefined;
-  /** Wraps each connection attempt, so that the caller can limit how many streams connect at once. */
+  /** For adapters. Wraps each connection attempt, so that the caller can limit how many streams connect at once. */
   readonly scheduleDial?: ((dial: () => Promise<void>, isSubscriber: boolean) => Promise<void>) | undefined;
 }
 
@@ -139,11 +147,7 @@ export function parseStreamOptions(
   options: AdapterStreamOptions,
   earlierWrites: RecentWrites | undefined,
 ): EngineOptions {
-  if (typeof (resolver as Partial<Resolver> | undefined)?.connect !== 'function')
-    throw new SwitchmasterError(
-      'INVALID_OPTION',
-      `createFailoverStream() expects a resolver from createResolver(), got ${kindOf(resolver)}`,
-    );
+  checkResolver(resolver, 'connect', 'createFailoverStream()');
   knownKeys(options, 'createFailoverStream()', optionNames);
   const { previous: _, ...own } = options;
   const { durable, readReplicas, masterTimeoutMs, database = resolver.database ?? 0 } = options;

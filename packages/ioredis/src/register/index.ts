@@ -2,16 +2,12 @@
  * The preload hook, for `node --require @switchmaster/ioredis/register` or `--import`. Every ioredis client with the option
  * `sentinels` then follows the master, without code changes.
  */
-import { subscribe } from 'node:diagnostics_channel';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { SwitchmasterError, type DiagnosticMessages } from '@switchmaster/core';
-import { renameOptionsInError } from '@switchmaster/core/adapter';
-import { preloadSettings } from '@switchmaster/core/internal';
+import { logRestrictions, preloadSettings } from '@switchmaster/core/internal';
 import { Hook } from 'require-in-the-middle';
 import { exportedClass, loadedClasses } from '../library.ts';
 import { isRedisClass } from '../private-members.ts';
-import { optionNames } from '../sentinel-options.ts';
 import { isUnused, patchClass } from './patch-class.ts';
 
 export type { RedisClass } from '../internals.ts';
@@ -39,10 +35,7 @@ export function register(Redis: object): void {
 
 if (isEnabled) {
   for (const { Class, folder } of loadedClasses()) patchClass(Class, libraryIn(folder), log);
-  subscribe('switchmaster:restricted', (event) => {
-    const { message } = event as DiagnosticMessages['restricted'];
-    log(renameOptionsInError(new SwitchmasterError('AUTH_REFUSED', message), optionNames).message);
-  });
+  logRestrictions(log);
   // With `internals`, the hook sees the module with the class however the library is loaded.
   // oxlint-disable-next-line no-new
   new Hook(['ioredis', 'iovalkey'], { internals: true }, (exports, _, folder) => {

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { ResolverLease } from '@switchmaster/core/adapter';
 import { graceMs, type ResolverSource } from '../connector/source.ts';
 import { SharedCredentials } from '../credentials.ts';
-import { resolverOptions, sentinelAddress, type SentinelOptions } from '../sentinel-options.ts';
+import { resolverOptions, sentinelAddresses, type SentinelOptions } from '../sentinel-options.ts';
 
 let sources: readonly (ResolverSource & { readonly options: SentinelOptions })[] = [];
 
@@ -37,7 +37,7 @@ function resolverRelevant(
 ): SentinelOptions {
   const { name, username, password, tls, enableTLSForSentinelMode } = all;
   // A comparison would not see the getters of an address.
-  const sentinels = all.sentinels?.map(sentinelAddress);
+  const sentinels = sentinelAddresses(all);
   const { sentinelUsername, sentinelPassword, sentinelTLS, natMap, familyFallback } = all;
   const family = familyFallback?.['_initialFamily'] ?? all.family;
   return {

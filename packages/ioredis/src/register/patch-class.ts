@@ -4,7 +4,7 @@ import { debug } from '@switchmaster/core/internal';
 import { hookConstructor } from '../constructor-hook.ts';
 import type { Client, RedisClass } from '../internals.ts';
 import { roleOf } from '../options.ts';
-import { optionNames, sentinelAddress } from '../sentinel-options.ts';
+import { optionNames, sentinelAddresses } from '../sentinel-options.ts';
 import { sourceFor } from './leases.ts';
 import { SentinelConnector, type SentinelClientOptions } from './sentinel-connector.ts';
 
@@ -51,7 +51,7 @@ function replaceConnector(client: ConstructingClient, library: string, log: Log)
   try {
     const nodes = roleOf(options.role) === 'master' ? 'the master' : 'the replicas of';
     const { lease } = sourceFor(options);
-    const sentinels = options.sentinels.map((one) => formatAddress(sentinelAddress(one))).join(', ');
+    const sentinels = sentinelAddresses(options).map(formatAddress).join(', ');
     options.Connector = SentinelConnector;
     // The lease is normally released when a connection ends. This covers a client that ends without ever connecting.
     client.on('end', () => lease.release(client));

@@ -56,6 +56,7 @@ export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => voi
     resolver.on('loss', (event) => {
       if (event.final && event.bytes !== 0) log.write('warn', formatLoss(event));
     }),
+    resolver.on('restricted', ({ name, message }) => log.write('warn', `${name}: ${message}`)),
     resolver.on('error', (error) => log.limited('error', error.code, `${error.code}: ${error.message}`)),
   ];
   return () => unsubscribe.forEach((off) => off());

@@ -1,6 +1,5 @@
 import { Module, type ConfigurableModuleAsyncOptions, type DynamicModule } from '@nestjs/common';
 import type { ClientDriver } from '../client-driver.ts';
-import type { WithNodesOrUrl } from '@switchmaster/core';
 import {
   checkClients,
   withErrorContext,
@@ -48,10 +47,8 @@ export class SwitchmasterModule {
    * Registers a connection. To register several, give each a `connectionName`. Connections with the same sentinels and
    * options share one socket per sentinel.
    */
-  static forRoot(
-    options: SwitchmasterModuleOptions | WithNodesOrUrl<SwitchmasterModuleOptions>,
-  ): DynamicModule {
-    const { connectionName, isGlobal, ...rest } = options;
+  static forRoot(options: SwitchmasterConnectionOptions & SwitchmasterExtras): DynamicModule {
+    const { connectionName, isGlobal, ...rest } = { ...options };
     // Without a client there is no provider, so Nest reports any attempt to inject one.
     return assemble(SwitchmasterConnectionModule.forRoot({ ...rest, connectionName }), {
       connectionName,
@@ -61,8 +58,8 @@ export class SwitchmasterModule {
   }
 
   /**
-   * Registers a connection whose options come from other providers. If they include `client: false`, {@link
-   * InjectRedis} injects `undefined`.
+   * Registers a connection whose options come from other providers. If they include `client: false`,
+   * `@InjectRedis()` injects `undefined`.
    *
    * @example
    * SwitchmasterModule.forRootAsync({
@@ -80,7 +77,7 @@ export class SwitchmasterModule {
    * Adds clients to a connection, for example for subscriptions, blocking commands or replica reads. They are visible
    * to the importing module.
    *
-   * @param clients The drivers, keyed by the name to pass to {@link InjectRedis}.
+   * @param clients The drivers, keyed by the name to pass to `@InjectRedis()`.
    *
    * @example
    * @Module({

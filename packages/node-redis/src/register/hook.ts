@@ -1,6 +1,6 @@
 import { formatAddress } from '@switchmaster/core';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
-import { debug } from '@switchmaster/core/internal';
+import { debug, parseLocation } from '@switchmaster/core/internal';
 import type { SentinelClass } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { optionNames, type SentinelOptions } from '../sentinel/options.ts';
@@ -22,7 +22,8 @@ export function patchClass(
   const patch = (sentinel: Sentinel, options: SentinelOptions): Sentinel => {
     try {
       patchSentinel(sentinel, library(), options);
-      const sentinels = options.sentinelRootNodes.map(formatAddress).join(', ');
+      const { addresses } = parseLocation(options.sentinelRootNodes, 'sentinels', 'sentinel');
+      const sentinels = addresses.map(formatAddress).join(', ');
       debug?.(`hook: adopt a client of ${name} for the master '${options.name}'`);
       log(`${name} follows the master '${options.name}', sentinels ${sentinels}`);
     } catch (error) {

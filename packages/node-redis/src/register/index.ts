@@ -7,7 +7,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Hook } from 'require-in-the-middle';
 import { SwitchmasterError } from '@switchmaster/core';
-import { preloadSettings } from '@switchmaster/core/internal';
+import { logRestrictions, preloadSettings } from '@switchmaster/core/internal';
 import { isSentinelClass, sentinelFile } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { patchClass } from './hook.ts';
@@ -43,6 +43,7 @@ if (isEnabled) {
     const folder = /^.*[\\/]node_modules[\\/]@redis[\\/]client(?=[\\/])/.exec(file)?.[0];
     if (folder) onLoad(module?.exports, file, folder);
   }
+  logRestrictions(log);
   // oxlint-disable-next-line no-new
   new Hook(['@redis/client'], { internals: true }, (exports, file, folder) => {
     if (folder) onLoad(exports, file, folder);

@@ -1,0 +1,8 @@
+import { expect, test } from 'vitest';
+import { createClientFactory } from './client-factory.ts';
+
+test('options in place of the resolver are an invalid option', () => {
+  expect(() => createClientFactory({ name: 'mymaster' } as never, { create() {}, close() {} })).toThrow(
+    'createClientFactory() expects a resolver from createResolver(), got an object',
+  );
+});

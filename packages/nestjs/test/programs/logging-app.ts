@@ -1,0 +1,30 @@
+// Connects with the library and the options in its arguments, prints `started`, and runs until it is killed.
+const [library = '', json = ''] = process.argv.slice(2);
+const options = JSON.parse(json) as never;
+const print = (error: unknown): void => console.log(String(error));
+
+const applications: Readonly<Record<string, () => Promise<unknown>>> = {
+  async core() {
+    const { createResolver } = await import('@switchmaster/core');
+    // Only the debug log may name the cause.
+    await createResolver(options)
+      .master()
+      .catch(() => {});
+  },
+  async ioredis() {
+    const { Redis } = await import('ioredis');
+    await new Redis(options).on('error', print).ping();
+  },
+  async 'node-redis'() {
+    const { createSentinel } = await import('redis');
+    await createSentinel(options).on('error', print).connect();
+  },
+  async nest() {
+    const { NestFactory } = await import('@nestjs/core');
+    const { SwitchmasterModule } = await import('../../src/index.ts');
+    await NestFactory.createApplicationContext(SwitchmasterModule.forRoot(options), { abortOnError: false });
+  },
+};
+
+process.stdin.resume().on('end', () => process.exit());
+await applications[library]?.().then(() => console.log('started'), print);
