@@ -54,10 +54,12 @@ const cells = Object.entries(table)
       ([response, keys]) => [restart as Restart, response as keyof typeof row, keys] as const,
     ),
   )
-  // Earlier versions do not report the position of a snapshot, so only an empty start is proof of a loss.
+  // Earlier versions do not report the position of a snapshot, and hardly reply while they load a small one.
   .filter(
     ([restart, response]) =>
-      isRedis7OrLater || restart === 'empty' || !(restart === 'refusing' || response.includes('guard')),
+      isRedis7OrLater ||
+      restart === 'empty' ||
+      !(['loading', 'refusing'].includes(restart) || response.includes('guard')),
   );
 
 test.concurrent.each(cells)(
@@ -118,7 +120,6 @@ function awaitInfo(node: ClusterNode, pattern: RegExp): Promise<void> {
   return eventually(async () => expect(await node.command('INFO')).toMatch(pattern), patiently);
 }
 
-/** Redis 6.2 rejects the command until it has loaded the file. */
 async function finishLoading(node: ClusterNode): Promise<void> {
   await eventually(() => node.command('CONFIG', 'SET', 'key-load-delay', 0), patiently);
 }

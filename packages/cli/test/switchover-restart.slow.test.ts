@@ -1,4 +1,4 @@
-import { type Cluster, type ClusterNode, startCluster } from '@switchmaster/testing';
+import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { describe, expect, test } from 'vitest';
 import { runPrintedCommands } from './advice/printed-commands.ts';
 import { assertNoLeaks } from './doctor-support.ts';
@@ -36,7 +36,11 @@ describe.concurrent('a switchover fails if the new master', () => {
     await using cluster = await start();
     const output = await failAfter(cluster, 'announce', (node) => cluster.restart(node));
     expect(output).toMatch(/✗ demote[^]*has restarted/);
-    await runPrintedCommands(cluster, output.slice(output.indexOf('Unfinished:')));
+    const [first = '', later = ''] = output.slice(output.indexOf('Unfinished:')).split('When its INFO');
+    await runPrintedCommands(cluster, first);
+    const promoted = cluster.nodes.find(({ address }) => later.includes(address));
+    await eventually(async () => expect(await promoted?.command('INFO')).toContain('master_link_status:up'));
+    await runPrintedCommands(cluster, later);
     const { stdout } = await cli(['repair', '--yes', ...flagsOf(cluster)]);
     expect(stdout).toContain('Repaired');
     await cluster.settled();
