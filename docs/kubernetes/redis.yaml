@@ -19,19 +19,47 @@ data:
     while :; do
       set -- $(views | grep '\.redis$' | sort -rn | cut -d ' ' -f 2)
       [ $# -ge 2 ] || [ ! -e /data/started ] && break
+      echo "Waiting for two sentinels to report the master. Start another pod." >&2
       sleep 1
     done
     echo "${1:-redis-0.redis}"
   redis.sh: |
     me=$(hostname).redis
-    master=$(sh /start/master.sh)
+    has_data() { ls /data | grep -q ^appendonly; }
+    # Every sentinel must confirm this, because a missing pod may have the only copy of the data.
+    never_had_replicas() {
+      for pod in redis-0.redis redis-1.redis redis-2.redis; do
+        timeout 2 redis-cli -h $pod -p 26379 INFO sentinel 2>/dev/null | grep -q ',slaves=0,' || return
+      done
+    }
+    trap exit TERM
+    # An operator creates this file to end the wait. See docs/kubernetes.md#after-all-pods-have-stopped.
+    rm -f /data/start-now
+    while master=$(sh /start/master.sh); [ ! -e /data/start-now ]; do
+      if [ "$master" = "$me" ]; then
+        has_data || never_had_replicas && break
+        echo "This node is empty, and would erase its replicas. Waiting for a failover, or for three sentinels that know no replica."
+      elif timeout 2 redis-cli -h "$master" -p 6379 PING 2>/dev/null | grep -q .; then
+        break
+      elif has_data; then
+        # A restarted replica has no replication offset, so Sentinel cannot tell which one has the latest data.
+        left=$((${deadline:=$(($(date +%s) + 300))} - $(date +%s)))
+        [ $left -gt 0 ] || { echo "Starting without the master $master. A failover can now lose writes." && break; }
+        echo "Waiting up to $left s for the master $master, which may have newer data."
+      else
+        echo "This node is empty, and must not be promoted. Waiting for the master $master."
+      fi
+      sleep 1
+    done
     touch /data/started
+    # The role comes from the sentinels and the settings from this script, so each start discards what CONFIG REWRITE saved.
+    : > /data/redis.conf
     [ "$master" = "$me" ] || set -- --replicaof "$master" 6379
     # appendonly: a master that restarts before the failover overwrites its replicas with what it has on disk.
     # repl-diskless-sync-delay: a new master refuses writes until a replica has synchronized. Use 0 only with appendonly.
     # repl-backlog-size: a replica that was briefly disconnected can continue without a full synchronization.
     #   The backlog counts towards maxmemory.
-    exec redis-server --dir /data --protected-mode no \
+    exec redis-server /data/redis.conf --dir /data --protected-mode no \
       --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb \
       --replica-announce-ip "$me" --min-replicas-to-write 1 --min-replicas-max-lag 10 "$@"
   sentinel.sh: |

@@ -1,8 +1,10 @@
 import { execFile } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { type Address, eventually, startCluster } from '@switchmaster/testing';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { at } from './support.ts';
 
 const manifest = await readFile(new URL('../../../docs/kubernetes/redis.yaml', import.meta.url), 'utf8');
@@ -120,6 +122,39 @@ it.runIf(isLinux).each([
     .replace('/data/started', hasData ? '/' : "''")
     .replace('sleep 1', 'echo waits && exit');
   expect(await sh(text)).toBe(`${result}\n`);
+});
+
+const asMaster = /^redis-server \.\/redis\.conf (?!.*--replicaof)/;
+const asReplica = /^redis-server \.\/redis\.conf .*--replicaof redis-1\.redis/;
+
+// The script runs in redis-0. `replicas` has the number that each running sentinel knows. `seconds` pass during the first wait.
+it.runIf(isLinux).each([
+  { name: 'the master starts with its data', master: 0, file: 'appendonlydir', last: asMaster },
+  { name: 'the master starts with data of Redis 6', master: 0, file: 'appendonly.aof', last: asMaster },
+  { name: 'the first master starts empty', master: 0, replicas: [0, 0, 0], last: asMaster },
+  { name: 'an empty master waits for every sentinel', master: 0, replicas: [0, 0], last: /would erase/ },
+  { name: 'an empty master with replicas waits', master: 0, seconds: 900, last: /would erase/ },
+  { name: 'an operator ends the wait', master: 0, operator: 'touch start-now', last: asMaster },
+  { name: 'an old start-now has no effect', master: 0, file: 'start-now', last: /would erase/ },
+  { name: 'a replica follows a running master', ping: 'PONG', last: asReplica },
+  { name: 'a replica follows a loading master', ping: 'LOADING', last: asReplica },
+  { name: 'a replica waits for the master', file: 'appendonlydir', seconds: 299, last: /up to 1 s/ },
+  { name: 'a replica starts after five minutes', file: 'appendonlydir', seconds: 300, last: asReplica },
+  { name: 'an empty replica keeps waiting', seconds: 900, last: /must not be promoted/ },
+])('redis.sh: $name', async (row) => {
+  const { master = 1, file = 'started', replicas = [0, 2, 0], ping = '', seconds = 1, operator = ':' } = row;
+  const volume = await mkdtemp(join(tmpdir(), 'switchmaster-volume-'));
+  onTestFinished(() => rm(volume, { recursive: true }));
+  const infos = replicas.map((count, pod) => `*redis-${pod}*INFO*) echo ,slaves=${count}, ;;`);
+  const fakes = `
+    cd '${volume}' && touch ${file} && now=0 || exit
+    hostname() { echo redis-0; }
+    sh() { echo redis-${master}.redis; }
+    timeout() { case $* in ${infos.join(' ')} *' 6379 PING') echo ${ping} ;; esac; }
+    date() { echo $now; }
+    sleep() { [ $now = 0 ] || exit 0; now=${seconds}; ${operator}; }`;
+  const output = await sh(`${fakes}\n${script('redis').replaceAll('/data', '.').replace('exec ', 'echo ')}`);
+  expect(output.trim().split('\n').at(-1)).toMatch(row.last);
 });
 
 it('all Helm values that remove the sync delay also enable the append-only file', async () => {

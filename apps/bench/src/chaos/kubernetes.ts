@@ -52,6 +52,8 @@ const manifestScenarios: Readonly<Record<string, Scenario<ManifestSet>>> = {
   'aborted-failover': { isPlanned: true, run: manifest.drainWithAbortedFailover },
   'manifest-update': { isPlanned: true, run: manifest.rollingUpdate },
   'manifest-cold-start': { isPlanned: false, run: manifest.crashAndColdStart },
+  'manifest-late-master': { isPlanned: false, run: manifest.coldStartWithLateMaster },
+  'manifest-empty-master': { isPlanned: false, run: manifest.coldStartWithEmptyMaster },
 };
 
 /** The client spec for each row of the table. */

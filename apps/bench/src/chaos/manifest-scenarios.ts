@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type ManifestSet, ordinals } from './manifest-set.ts';
+
+/** Long enough for the sentinels to replace a missing master, if a replica is running. */
+const failoverMs = 12_000;
 
 /** Deletes the master's pod. Throws unless its hook has replaced the master without a full synchronization. */
 export async function drain(set: ManifestSet): Promise<void> {
@@ -53,4 +57,38 @@ export async function crashAndColdStart(set: ManifestSet): Promise<void> {
     await set.waitFor(n, 'sentinel', 'SENTINEL GET-MASTER-ADDR-BY-NAME mymaster', /redis-2/);
     assert.equal(await set.send(n, 'redis', 'GET after-the-crash'), 'kept');
   }
+}
+
+/** The pods stop one by one, so redis-2 is out of date. At the next start, the master's pod is late. */
+export async function coldStartWithLateMaster(set: ManifestSet): Promise<void> {
+  await set.stopPod(2, 'terminate');
+  await writeAndReplicate(set);
+  await set.stopPod(1, 'terminate');
+  await set.stopPod(0, 'vanish');
+  await Promise.all([set.startPod(1), set.startPod(2), sleep(failoverMs).then(() => set.startPod(0))]);
+  // A failover would keep the data by chance, if it chose redis-1.
+  assert.match(await set.send(0, 'redis', 'ROLE'), /master/);
+  await expectWrite(set);
+}
+
+/** All pods stop, and the master loses its volume. An operator then starts the replica with the latest data. */
+export async function coldStartWithEmptyMaster(set: ManifestSet): Promise<void> {
+  // A failover that finds no replica is repeated after twice this time.
+  for (const n of [1, 2]) await set.send(n, 'sentinel', 'SENTINEL SET mymaster failover-timeout 5000');
+  await set.stopPod(2, 'terminate');
+  await writeAndReplicate(set);
+  await set.stopPod(0, 'vanish');
+  await set.stopPod(1, 'terminate');
+  set.deleteVolume(0);
+  await Promise.all([set.startAll(), sleep(failoverMs).then(() => set.exec(1, 'redis', 'touch start-now'))]);
+  await expectWrite(set);
+}
+
+async function writeAndReplicate(set: ManifestSet): Promise<void> {
+  await set.send(0, 'redis', 'SET before-the-stop kept');
+  await set.waitFor(1, 'redis', 'GET before-the-stop', /kept/);
+}
+
+async function expectWrite(set: ManifestSet): Promise<void> {
+  for (const n of ordinals) assert.equal(await set.send(n, 'redis', 'GET before-the-stop'), 'kept');
 }

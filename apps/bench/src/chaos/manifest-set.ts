@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { type Address, connectRedis, eventually, serverBinary } from '@switchmaster/testing';
@@ -63,14 +63,14 @@ export class ManifestSet implements AsyncDisposable {
   /** Rejects if a probe of this kind fails. */
   async probe(n: number, kind: 'startup' | 'readiness'): Promise<void> {
     for (const [, list = ''] of manifest.matchAll(new RegExp(`${kind}Probe:\\s+exec.*\\[(.*)\\]`, 'g')))
-      await this.#exec(n, 'redis', list.replaceAll(',', ''));
+      await this.exec(n, 'redis', list.replaceAll(',', ''));
   }
 
   /** Only `terminate` runs the hooks. */
   async stopPod(n: number, how: 'terminate' | 'vanish'): Promise<void> {
     const pod = this.#pod(n);
     this.#ready.delete(pod);
-    if (how === 'terminate') await Promise.all(containers.map((one) => this.#exec(n, one, 'sh ../stop.sh')));
+    if (how === 'terminate') await Promise.all(containers.map((one) => this.exec(n, one, 'sh ../stop.sh')));
     this.#pods.delete(n);
     await pod[how]();
     this.#network.removeRecord(pod);
@@ -95,6 +95,15 @@ export class ManifestSet implements AsyncDisposable {
     await eventually(async () => assert.match(await this.send(n, container, command), reply), wait);
   }
 
+  async exec(n: number, container: Container, line: string): Promise<void> {
+    const [program = '', ...args] = [...this.#pod(n).exec, ...this.#enter(n, container)];
+    await promisify(execFile)(program, [...args, 'sh', '-c', line]);
+  }
+
+  deleteVolume(n: number): void {
+    for (const container of containers) rmSync(join(this.#folder, `${container}-${n}`), { recursive: true });
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all([...this.#pods.keys()].map((n) => this.stopPod(n, 'vanish')));
   }
@@ -108,10 +117,5 @@ export class ManifestSet implements AsyncDisposable {
     const volume = join(this.#folder, `${container}-${n}`);
     mkdirSync(volume, { recursive: true });
     return ['env', '-C', volume, `POD=redis-${n}`];
-  }
-
-  async #exec(n: number, container: Container, line: string): Promise<void> {
-    const [program = '', ...args] = [...this.#pod(n).exec, ...this.#enter(n, container)];
-    await promisify(execFile)(program, [...args, 'sh', '-c', line]);
   }
 }

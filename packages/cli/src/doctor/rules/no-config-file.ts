@@ -13,7 +13,7 @@ export const noConfigFile: Rule = {
         severity: 'warning',
         what: `${list(addressesOf(affected))} ${plural(affected, 'runs', 'run')} without a config file.`,
         why: 'A node without a config file cannot save the role that Sentinel assigns to it. If the old master restarts after a failover, it starts as a master again. The writes that it accepts are lost when Sentinel demotes it.',
-        todo: 'Start each node with a writable config file that survives a restart, and do not pass --replicaof on its command line.',
+        todo: 'Start each node with a writable config file that survives a restart, and pass --replicaof only if the start script gets the master from the sentinels.',
         about: addressesOf(affected),
       },
     ];
