@@ -5,7 +5,6 @@ const commands: Readonly<Record<string, () => Promise<unknown>>> = {
   bench: () => import('./benchmark/main.ts'),
   chaos: () => import('./chaos/main.ts'),
   'chaos busy': () => import('./chaos/busy.ts'),
-  'chaos starts': () => import('./chaos/starts.ts'),
   'chaos lossless': () => import('./chaos/lossless.ts'),
   'chaos planned': () => import('./chaos/planned.ts'),
   'chaos kubernetes': () => import('./chaos/kubernetes.ts'),

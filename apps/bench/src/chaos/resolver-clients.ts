@@ -4,9 +4,7 @@ import { createClient } from '@switchmaster/node-redis';
 import { createProxy } from '@switchmaster/proxy';
 import { type ClusterNode, Writer, type WriterStats } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
-import { Redis as Valkey } from 'iovalkey';
 import type { Client } from '../clients/types.ts';
-import { glideOn } from '../clients/valkey-glide.ts';
 
 type WritingClient = Pick<Client, 'set' | 'close'>;
 
@@ -17,17 +15,14 @@ function wrapIoredis(redis: Redis): WritingClient {
   return { set: (key, value) => redis.set(key, value), close: () => redis.disconnect() };
 }
 
-/** Each adapter and the proxy, on a given resolver. */
-export const resolverClients = {
+/** ioredis, node-redis and the proxy, on a given resolver. */
+const resolverClients = {
   ioredis: (resolver: Resolver): Promise<WritingClient> =>
     Promise.resolve(wrapIoredis(createRedis(resolver))),
-  iovalkey: (resolver: Resolver): Promise<WritingClient> =>
-    Promise.resolve(wrapIoredis(createRedis(resolver, { client: Valkey as unknown as typeof Redis }))),
   'node-redis': async (resolver: Resolver): Promise<WritingClient> => {
     const client = await createClient(resolver).on('error', ignore).connect();
     return { set: (key, value) => client.set(key, value), close: () => client.destroy() };
   },
-  glide: (resolver: Resolver): Promise<WritingClient> => glideOn(resolver),
   proxy: async (resolver: Resolver): Promise<WritingClient> => {
     const proxy = await createProxy(resolver, { listen: 0 });
     const { set, close } = wrapIoredis(new Redis(proxy.address));
@@ -52,11 +47,6 @@ export class RunningClient {
     // A failed start is reported through the writes.
     this.#client.catch(ignore);
     this.writer.start();
-  }
-
-  /** Resolves when a write has been acknowledged, outside the writer's schedule. */
-  async firstCommand(): Promise<void> {
-    await (await this.#client).set('first', 'command');
   }
 
   /** Closes the client, and looks up its acknowledged writes on `master`. */

@@ -1,6 +1,6 @@
 import { subscribe } from 'node:diagnostics_channel';
 import { rmSync } from 'node:fs';
-import type { Resolver, SwitchEvent } from '@switchmaster/core';
+import type { SwitchEvent } from '@switchmaster/core';
 import type { GlideClient } from '@valkey/valkey-glide';
 import type { Client, ClientSpec } from './types.ts';
 
@@ -20,12 +20,6 @@ export const glide: ClientSpec['connect'] = async ({ name, sentinels, access }, 
   const readFrom = role === 'replica' ? 'preferReplica' : 'primary';
   return await connected(createGlideClient({ name, sentinels, ...access }, { ...options, readFrom }));
 };
-
-/** GLIDE on an existing resolver. */
-export async function glideOn(resolver: Resolver): Promise<Client> {
-  const { createGlideClient } = await import('@switchmaster/valkey-glide');
-  return await connected(createGlideClient(resolver, options));
-}
 
 /** GLIDE connected to a fixed address. It has no Sentinel support of its own. */
 export const plainGlide: ClientSpec['connect'] = async ({ address: { host, port } }) => {

@@ -1,0 +1,28 @@
+name: chaos
+
+# The chaos tests that take too long to run before every merge.
+on:
+  schedule:
+    - cron: '0 3 * * 1'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  chaos:
+    name: chaos ${{ matrix.test }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        test: [guard, kubernetes]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: npx --yes pnpm@12 install
+      # The simulated pods are network namespaces, which only root can create.
+      - run: sudo env "PATH=$PATH" node scripts/source.mjs apps/bench/src/main.ts chaos ${{ matrix.test }}
