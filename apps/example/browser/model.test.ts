@@ -12,7 +12,7 @@ import { expect, test } from 'vitest';
 import { applyMessage, createModel, latestFailover, limits, type Model } from '../client/model.ts';
 import { type Mark, placeLabels } from '../client/label-layout.ts';
 import { overloadOf } from '../client/overload.ts';
-import { holds, throughput, within } from '../client/plot-data.ts';
+import { holds, lostWrites, throughput, within } from '../client/plot-data.ts';
 import { describeVerdict, type VerdictText } from '../client/verdict-text.ts';
 
 const [a, b] = ['127.0.0.1:1', '127.0.0.1:2'];
@@ -161,6 +161,12 @@ test('throughput is per second, and null for a disabled lane', () => {
   ]);
 });
 
+test('a lost write is plotted where it was acknowledged, unless that is before the first sample', () => {
+  const seen = [samples(500, {}), samples(750, {}), samples(1000, {}, 0, [100, 300, 600, 750])];
+  expect(lostWrites(seen, 'ioredis')).toEqual([1, 2, 0]);
+  expect(lostWrites(seen, 'nestjs')).toEqual([0, 0, 0]);
+});
+
 test('includes one sample from before the time range', () => {
   const seen = [1, 2, 3, 4].map((at) => samples(at, {}));
   expect(within(seen, { from: 3, to: 4 }).map(({ at }) => at)).toEqual([2, 3, 4]);
@@ -235,7 +241,12 @@ function report(state: FaultReport['state'], at = 0): FaultReport {
   return { type: 'fault', id: 1, at, fault: 'failover', targets: [a], state };
 }
 
-function samples(at: number, totals: Partial<Totals>, acknowledged = 0): SamplesMessage {
+function samples(
+  at: number,
+  totals: Partial<Totals>,
+  acknowledged = 0,
+  lostAt: number[] = [],
+): SamplesMessage {
   const sums = { ...none, ...totals };
   return {
     type: 'samples',
@@ -246,6 +257,7 @@ function samples(at: number, totals: Partial<Totals>, acknowledged = 0): Samples
         lane: 'ioredis',
         acknowledged,
         failed: 0,
+        lostAt,
         pending: 0,
         latency: null,
         held: false,

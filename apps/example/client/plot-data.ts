@@ -28,6 +28,22 @@ export function throughput(
   ];
 }
 
+/** For each sample, how many of the writes that were acknowledged in its interval were later found to be lost. */
+export function lostWrites(samples: readonly SamplesMessage[], lane: LaneName): number[] {
+  const [first] = samples;
+  const from = first ? first.at - first.intervalMs : 0;
+  const times = samples
+    .flatMap((message) => sampleOf(message, lane)?.lostAt ?? [])
+    .filter((at) => at > from)
+    .sort((a, b) => a - b);
+  let next = 0;
+  return samples.map(({ at }) => {
+    const start = next;
+    while ((times[next] ?? Infinity) <= at) next += 1;
+    return next - start;
+  });
+}
+
 /** The 99th percentile of each lane's latencies. `null`: nothing was acknowledged. */
 export function latencies(
   samples: readonly SamplesMessage[],

@@ -2,6 +2,7 @@ import type { LaneName, LaneState, PhaseMessage, SamplesMessage } from '../src/p
 import uPlot from 'uplot';
 import { html, setText } from './dom.ts';
 import { formatCount, formatDuration } from './format.ts';
+import { drawLostWrites } from './lost-writes.ts';
 import { colorOf, fontOf } from './palette.ts';
 import { labelsHeight, phaseLines } from './phase-lines.ts';
 import { latencies, type Span, throughput } from './plot-data.ts';
@@ -32,7 +33,7 @@ export function phasePlot(host: HTMLElement, width: number, getData: GetData): P
   return wrap(host, plot, labelsHeight, () => [getData().samples.map(({ at }) => at)]);
 }
 
-/** A lane's acknowledged and failed operations. */
+/** A lane's acknowledged, failed and lost operations. */
 export function throughputPlot(
   host: HTMLElement,
   width: number,
@@ -45,7 +46,10 @@ export function throughputPlot(
   const steps = uPlot.paths.stepped?.({ align: -1 });
   const paths = steps ? { paths: steps } : {};
   const value = html('span', { class: 'value' });
-  host.append(html('p', { class: 'legend', style: `--lane: var(--lane-${name})` }, title, ' ', value));
+  const lost = html('span', { class: 'lost' });
+  host.append(
+    html('p', { class: 'legend', style: `--lane: var(--lane-${name})` }, title, ' ', value, ' ', lost),
+  );
   // Shows the value at the cursor, or the latest one.
   const showValue = ({ cursor, data: [times, acknowledged, failed] }: uPlot) => {
     const at = cursor.idx ?? times.length - 1;
@@ -66,7 +70,11 @@ export function throughputPlot(
         { stroke: color, fill, width: 1.5, points: { show: false }, ...dashOf(name), ...paths },
         { stroke: danger, fill: danger, width: 1.5, points: { show: false }, ...paths },
       ],
-      hooks: { setCursor: [showValue], setData: [showValue] },
+      hooks: {
+        setCursor: [showValue],
+        setData: [showValue],
+        draw: [(self) => drawLostWrites(self, lost, getData().samples, name)],
+      },
     },
     [[], [], []],
     host,

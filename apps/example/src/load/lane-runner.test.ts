@@ -101,6 +101,12 @@ test('a lost write counts for the last fault only if it was acknowledged around 
   expect(runner.state()).toMatchObject({ totals: { lost: 3, unverified: 0 }, sinceFault: { lost: 2 } });
 });
 
+test('the next sample tells when the lost writes were acknowledged', async () => {
+  const runner = await afterVerifying([-300, -200, -100].map((ms) => [ms, ms === -200]));
+  expect(runner.sample(false).lostAt).toEqual([Date.now() - 300, Date.now() - 100]);
+  expect(runner.sample(false).lostAt).toEqual([]);
+});
+
 test('unverified writes from before the last fault do not count for it', async () => {
   const runner = lane(async ({ writeLog }) =>
     writeLog.add({ key: '', value: '', acknowledged: true, at: 0 }),
@@ -129,5 +135,6 @@ test('a cache lane counts hits, misses and outdated reads', async () => {
   await runner.start();
   await vi.advanceTimersByTimeAsync(300);
   expect(runner.state().totals).toMatchObject({ acknowledged: 3, lost: 3, cache: { hits: 3, misses: 0 } });
+  expect(runner.sample(false).lostAt).toHaveLength(3);
   runner.stop();
 });

@@ -33,7 +33,7 @@ export class LaneRunner {
   readonly #pacer: Pacer;
   readonly #pending = new Set<{ readonly ms: number }>();
   readonly #counters = new LaneCounters();
-  #sampled = { acknowledged: 0, failed: 0, latenciesMs: [] as number[] };
+  #sampled = { acknowledged: 0, failed: 0, lostAt: [] as number[], latenciesMs: [] as number[] };
   #ratePerSecond: number;
   #run: Run | undefined;
 
@@ -100,7 +100,7 @@ export class LaneRunner {
         acknowledged ? [{ at, isLost: !survived[i] }] : [],
       );
       for (const { at, isLost } of results) this.#counters.recordVerified(at, isLost);
-      this.#recorder.lost(this.info.name, results.filter(({ isLost }) => isLost).length);
+      this.#recordLost(results.filter(({ isLost }) => isLost).map(({ at }) => at));
     }
   }
 
@@ -120,7 +120,7 @@ export class LaneRunner {
   /** The results since the last call. */
   sample(held: boolean): LaneSample {
     const { latenciesMs, ...counts } = this.#sampled;
-    this.#sampled = { acknowledged: 0, failed: 0, latenciesMs: [] };
+    this.#sampled = { acknowledged: 0, failed: 0, lostAt: [], latenciesMs: [] };
     return {
       lane: this.info.name,
       ...counts,
@@ -171,6 +171,11 @@ export class LaneRunner {
 
   #count(counter: CounterName): void {
     this.#counters.count(counter);
-    if (counter === 'lost') this.#recorder.lost(this.info.name, 1);
+    if (counter === 'lost') this.#recordLost([Date.now()]);
+  }
+
+  #recordLost(times: readonly number[]): void {
+    this.#recorder.lost(this.info.name, times.length);
+    this.#sampled.lostAt.push(...times);
   }
 }

@@ -117,6 +117,8 @@ export interface LaneSample {
   /** In this interval. */
   readonly acknowledged: number;
   readonly failed: number;
+  /** For each write that was found to be lost in this interval, the time at which it had been acknowledged. */
+  readonly lostAt: readonly number[];
   /** Pending at the end of the interval. */
   readonly pending: number;
   /** Latency of the operations acknowledged in the interval, or `null` if there were none. */
