@@ -31,8 +31,12 @@ test('prints one object with --json, and everything else on stderr', async () =>
   expect(runs).toHaveLength(4);
   expect(runs[0]).toMatchObject({ client: 'switchmaster-ioredis', ...expected });
   expect(runs[1]).toMatchObject({ client: 'ioredis', ...expected });
-  // node-redis rejects what was in flight when the master was killed.
-  expect(runs[2]).toMatchObject({ ...expected, client: 'switchmaster-node-redis', failed: aNumber });
+  expect(runs[2]).toMatchObject({
+    ...expected,
+    client: 'switchmaster-node-redis',
+    movedMs: aNumber,
+    firstWriteMs: aNumber,
+  });
   expect(runs[3]).toMatchObject({ client: 'node-redis', fault: 'kill' });
   expect(demo.stderr).toContain('killed master');
   expect(demo.stderr).toContain('+switch-master');

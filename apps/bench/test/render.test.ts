@@ -20,7 +20,7 @@ const view: View = {
       { at: -500, outcome: 'persisted' },
       { at: 5000, outcome: 'lost' },
     ],
-    note: '0 lost, outage 3,812 ms',
+    note: '0 lost, pause 3,812 ms',
     status: 'good',
   })),
   timeline: [
@@ -50,19 +50,24 @@ describe.each(widths)('in %i columns', (width) => {
   test.each([
     ['a run', renderView(view, width, plain)],
     ['the table', renderOutcomes(outcomes, width, plain)],
-    ['the summary', renderSummary(outcomes, plain)],
+    ['the summary', renderSummary(outcomes)],
   ])('%s fits', (_, text) => {
     expect(text.split('\n').filter((line) => line.length > width)).toEqual([]);
   });
 });
 
-test("the summary states each client's lost and rejected writes", () => {
-  const lines = renderSummary(outcomes, plain).split('\n');
-  expect(lines).toEqual([
-    'planned failover (SENTINEL FAILOVER)',
-    expect.stringMatching(/^ {2}switchmaster-ioredis +lost nothing, paused for 11,912 ms$/),
-    expect.stringMatching(/^ {2}ioredis +lost 11,044 acknowledged writes$/),
-    expect.stringMatching(/^ {2}switchmaster-node-redis +lost nothing/),
-    expect.stringMatching(/^ {2}node-redis +7 writes were rejected$/),
-  ]);
+test('the summary is one sentence about the first fault', () => {
+  const killed = outcomes.map((outcome): Outcome => ({ ...outcome, fault: 'kill', lost: 2 }));
+  expect(renderSummary([...outcomes, ...killed])).toBe(
+    'The planned failover lost 0 of 27,260 acknowledged writes with switchmaster,\n' +
+      'and 11,044 of 27,260 acknowledged writes without switchmaster.',
+  );
+  expect(renderSummary(killed.slice(0, 1))).toBe(
+    'The killed master lost 2 of 13,630 acknowledged writes with switchmaster.',
+  );
+});
+
+test('the summary names each fault in which the sentinels failed over twice', () => {
+  const frozen = outcomes.map((outcome): Outcome => ({ ...outcome, fault: 'freeze', superseded: true }));
+  expect(renderSummary([...outcomes, ...frozen])).toContain('a second failover: freeze)');
 });

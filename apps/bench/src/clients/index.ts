@@ -1,7 +1,13 @@
 import { cache, cacheDeletes, plainCache, sentinelCache } from './cache.ts';
 import type { ClientSpec } from './types.ts';
 import { ioredis, ioredisFactory, ioredisSentinel, plainIoredis, tuned as tunedIoredis } from './ioredis.ts';
-import { nodeRedis, nodeRedisSentinel, plainNodeRedis, tuned as tunedNodeRedis } from './node-redis.ts';
+import {
+  nodeRedis,
+  nodeRedisSentinel,
+  plainNodeRedis,
+  switchmasterSentinel,
+  tuned as tunedNodeRedis,
+} from './node-redis.ts';
 import { startHaproxy, startOurProxy } from './proxies.ts';
 import { glide, plainGlide } from './valkey-glide.ts';
 
@@ -19,6 +25,7 @@ export const clientSpecs: readonly ClientSpec[] = [
     peer('ioredis6-tuned', builtInTuned, ioredisSentinel('ioredis6', tunedIoredis)),
   ]),
   ...comparedWith('plain-node-redis6', [
+    ours('switchmaster-node-redis6-sentinel', '`createSentinel()`', switchmasterSentinel),
     // `repeat` matches node-redis' built-in Sentinel client, which resends in-flight commands.
     ours('switchmaster-node-redis6', '@switchmaster/node-redis', nodeRedis({ repeat: true })),
     ours('switchmaster-node-redis6-default', '@switchmaster/node-redis without `repeat`', nodeRedis()),

@@ -2,7 +2,7 @@ import { subscribe } from 'node:diagnostics_channel';
 import type { ResolverOptions, SwitchEvent } from '@switchmaster/core';
 import type { FollowingOptions } from '@switchmaster/node-redis';
 import type { RedisClientOptions, RedisSentinelOptions } from 'redis';
-import type { Client, ClientSpec, Deployment, Login } from './types.ts';
+import type { Client, ClientSpec, ConnectOptions, Deployment, Login } from './types.ts';
 
 type Options = Pick<FollowingOptions<RedisClientOptions>, 'durable' | 'repeat' | 'readReplicas'>;
 
@@ -11,21 +11,39 @@ export function nodeRedis(
   options: Options = {},
   resolver: Partial<ResolverOptions> = {},
 ): ClientSpec['connect'] {
-  return async ({ name, sentinels, access }, { role, onEvent, onClosed } = {}) => {
+  return async ({ name, sentinels, access }, { role, ...listeners } = {}) => {
     const { createClient } = await import('@switchmaster/node-redis');
-    // node-redis does not expose the address it is connected to.
-    let master = '';
-    subscribe('switchmaster:switch', (event) => {
-      const { host, port } = (event as SwitchEvent).to;
-      master = `${host}:${port}`;
-    });
     const client = createClient({ name, sentinels, ...access, ...resolver }, { ...options, role });
-    client.on('reconnecting', () => onEvent?.({ kind: 'disconnected' }));
-    // A planned move also emits `reconnecting`, but no `error`.
-    client.on('error', () => onClosed?.());
-    client.on('ready', () => onEvent?.({ kind: 'connected', to: master }));
+    reportEvents(client, listeners);
     return await connected(client);
   };
+}
+
+/** switchmaster's `createSentinel()`, with the options of {@link nodeRedisSentinel}. */
+export const switchmasterSentinel: ClientSpec['connect'] = async (
+  deployment,
+  { role, ...listeners } = {},
+) => {
+  const { createSentinel } = await import('@switchmaster/node-redis');
+  const client = createSentinel({
+    ...(role === 'replica' ? { replicaPoolSize: 1 } : {}),
+    ...sentinelOptions(deployment),
+  });
+  reportEvents(client, listeners);
+  return await connected(client);
+};
+
+function reportEvents(client: Pick<Commands, 'on'>, { onEvent, onClosed }: ConnectOptions): void {
+  // node-redis does not expose the address it is connected to.
+  let master = '';
+  subscribe('switchmaster:switch', (event) => {
+    const { host, port } = (event as SwitchEvent).to;
+    master = `${host}:${port}`;
+  });
+  client.on('reconnecting', () => onEvent?.({ kind: 'disconnected' }));
+  // A planned move also emits `reconnecting`, but no `error`.
+  client.on('error', () => onClosed?.());
+  client.on('ready', () => onEvent?.({ kind: 'connected', to: master }));
 }
 
 type Tuning = Omit<RedisSentinelOptions, 'name' | 'sentinelRootNodes'>;
@@ -85,7 +103,7 @@ interface Commands {
   publish: (channel: string, message: string) => Promise<unknown>;
   subscribe: (channel: string, listener: (message: string) => void) => Promise<unknown>;
   destroy(): unknown;
-  on(event: 'error', listener: () => void): unknown;
+  on(event: 'error' | 'ready' | 'reconnecting', listener: () => void): unknown;
   connect(): Promise<unknown>;
 }
 

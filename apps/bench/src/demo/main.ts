@@ -20,7 +20,7 @@ const faultNames = Object.keys(faults) as FaultName[];
 const clients = {
   'switchmaster-ioredis': 'switchmaster-ioredis6',
   ioredis: 'ioredis6',
-  'switchmaster-node-redis': 'switchmaster-node-redis6',
+  'switchmaster-node-redis': 'switchmaster-node-redis6-sentinel',
   'node-redis': 'node-redis6',
   'switchmaster-valkey-glide': 'switchmaster-valkey-glide',
 } as const;
@@ -41,9 +41,10 @@ const command = new Command('demo')
   .addHelpText(
     'after',
     `
-Each fault gets its own cluster: 1 master, 2 replicas and 3 sentinels. Every
-client writes one new key per millisecond. Afterwards, each acknowledged key is
-read back from the final master.
+Each fault gets its own cluster: 1 master, 2 replicas and 3 sentinels, with
+down-after-milliseconds 1000 and without min-replicas-to-write. Every client
+writes one new key per millisecond. Afterwards, each acknowledged key is read
+back from the final master. Both node-redis clients use createSentinel().
 
 Exits with 1 if a switchmaster client lost or failed a write in the planned
 failover, and with 2 on an invalid option.`,
@@ -61,7 +62,7 @@ for (const name of fault) {
   const run = await runWithRetry(name);
   outcomes.push(...outcomesOf(name, run));
 }
-stream.write(`${renderOutcomes(outcomes, widthOf(stream), colors)}\n\n${renderSummary(outcomes, colors)}\n`);
+stream.write(`${renderOutcomes(outcomes, widthOf(stream), colors)}\n\n${renderSummary(outcomes)}\n`);
 if (json) process.stdout.write(`${JSON.stringify({ runs: outcomes })}\n`);
 process.exitCode = exitCode(outcomes);
 

@@ -1,5 +1,5 @@
 import { renderTable, type Colors } from '../util/terminal.ts';
-import { formatCount, formatMs } from '../util/numbers.ts';
+import { formatCount, formatMs, sumOf } from '../util/numbers.ts';
 import { outageOf } from '../scenario/gap.ts';
 import { failoverOf, type ScenarioRun } from '../scenario/run.ts';
 import { type Scenario, scenarioNamed } from '../scenario/scenarios.ts';
@@ -79,7 +79,7 @@ export function exitCode(outcomes: readonly Outcome[]): 0 | 1 {
 
 // Minimum terminal width for wide column gaps.
 const wideTerminal = 90;
-const headings = ['fault', 'client', 'acknowledged', 'lost', 'rejected', 'hung', 'outage'];
+const headings = ['fault', 'client', 'acknowledged', 'lost', 'rejected', 'hung', 'pause'];
 
 export function renderOutcomes(outcomes: readonly Outcome[], width: number, colors: Colors): string {
   const highlight = (value: number): string =>
@@ -100,30 +100,26 @@ export function renderOutcomes(outcomes: readonly Outcome[], width: number, colo
   return renderTable(rows, { headings, textColumns: 2, gap: width < wideTerminal ? 1 : 3, colors });
 }
 
-/** Summarizes each row of the table in words. */
-export function renderSummary(outcomes: readonly Outcome[], colors: Colors): string {
-  const width = Math.max(...outcomes.map(({ client }) => client.length));
-  return [...new Set(outcomes.map(({ fault }) => fault))]
-    .flatMap((name) => {
-      const { title, action } = faults[name];
-      const lines = outcomes.filter(({ fault }) => fault === name);
-      const summaries = lines.map(
-        (outcome) => `  ${outcome.client.padEnd(width)}  ${summarize(outcome, colors)}`,
-      );
-      return [`${colors.bold(title)} (${action})`, ...summaries];
-    })
-    .join('\n');
+/** One sentence about the first fault, which by default is the planned failover. */
+export function renderSummary(outcomes: readonly Outcome[]): string {
+  const fault = outcomes[0]?.fault ?? 'failover';
+  const ofFault = outcomes.filter((outcome) => outcome.fault === fault);
+  const losses = [
+    ...lossOf(ofFault.filter(isOurs), 'with switchmaster'),
+    ...lossOf(
+      ofFault.filter((outcome) => !isOurs(outcome)),
+      'without switchmaster',
+    ),
+  ];
+  const distorted = new Set(outcomes.flatMap((outcome) => (outcome.superseded ? [outcome.fault] : [])));
+  const warning =
+    distorted.size > 0 ? `\n(unreliable, because of a second failover: ${[...distorted].join(', ')})` : '';
+  return `The ${faults[fault].title} lost ${losses.join(',\nand ')}${warning}.`;
 }
 
-function summarize(outcome: Outcome, colors: Colors): string {
-  const { lost, failed, hung, longestGapMs, superseded } = outcome;
-  const problems = [
-    ...(lost > 0 ? [`lost ${formatCount(lost)} acknowledged writes`] : []),
-    ...(failed > 0 ? [`${formatCount(failed)} writes were rejected`] : []),
-    ...(hung > 0 ? [`${formatCount(hung)} writes never got a reply`] : []),
-  ];
-  const paint = problems.length > 0 ? colors.red : isOurs(outcome) ? colors.green : colors.reset;
-  const text =
-    problems.length > 0 ? problems.join(', ') : `lost nothing, paused for ${formatMs(longestGapMs)}`;
-  return paint(text) + (superseded ? ' (unreliable: the sentinels failed over twice)' : '');
+function lossOf(outcomes: readonly Outcome[], side: string): string[] {
+  if (outcomes.length === 0) return [];
+  const lost = sumOf(outcomes, (outcome) => outcome.lost);
+  const acked = sumOf(outcomes, (outcome) => outcome.acked);
+  return [`${formatCount(lost)} of ${formatCount(acked)} acknowledged writes ${side}`];
 }

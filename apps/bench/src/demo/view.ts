@@ -31,9 +31,9 @@ const maxHealthyPending = 100;
 /** Typical duration of a planned failover up to the demotion. Sets the initial scale of the chart. */
 const plannedFailoverMs = 12_500;
 
-/** The demo always uses the newest version of a library, so its names leave out the version. */
+/** The demo has one configuration of each client, so its names leave out the version and the variant. */
 export function labelOf({ name }: Pick<WriterProcess, 'name'>): string {
-  return name.replace(/6$/, '');
+  return name.replace(/6(-sentinel)?$/, '');
 }
 
 export function viewOf(run: ScenarioRun): View {
@@ -125,7 +125,7 @@ function finalRow(name: string, result: WriterResult, faultAt: number, endMs: nu
     client: {
       name,
       marks,
-      note: problem ?? `0 lost, outage ${pause}`,
+      note: problem ?? `0 lost, pause ${pause}`,
       status: problem === undefined ? 'good' : 'bad',
     },
     entries,
