@@ -1,7 +1,7 @@
 import { until } from '@switchmaster/testing';
 import { createColors } from 'picocolors';
 import { expect, test } from 'vitest';
-import { fullTable, headlineTable } from '../src/benchmark/production-tables.ts';
+import { fullTable } from '../src/benchmark/production-tables.ts';
 import { resultOf } from '../src/benchmark/results.ts';
 import { clientSpec } from '../src/clients/index.ts';
 import type { ProcessOutcome } from '../src/production/application-process.ts';
@@ -105,14 +105,14 @@ test('counts lost, duplicated and rejected writes', async () => {
   expect(result.traced.map(({ key }) => key)).toEqual(['1', '0', '2']);
 });
 
-test('the tables have the median and the worst run, even one that never resumed', () => {
+test('the table has the median and the worst run, even one that never resumed', () => {
   const runs = [500, null, 2000].map((writePauseMs, i) => ({
     run: i + 1,
-    figures: { ...counts, writePauseMs, readPauseMs: 50, lost: i },
+    figures: { ...counts, writePauseMs, readPauseMs: 50, lost: i, duplicated: Number(i === 0) },
   }));
   const faults = [
     { scenario: '', title: 'crash', figures: [], clients: [resultOf(clientSpec('ioredis6'), runs)] },
   ];
-  expect(fullTable(faults)[1][1]?.join('|')).toBe('|ioredis|1 (2)|0|0|0|2.0 s (never recovers)|0.05 s|0');
-  expect(headlineTable(faults)[1]).toContainEqual(['ioredis', '1 lost, 0 rejected, 2.0 s']);
+  expect(fullTable(faults)[1][1]?.join('|')).toBe('|ioredis|1 (2)|0 (1)|2.0 s (never recovers)|0.05 s');
+  expect(fullTable(faults)[0].join('|')).toBe('fault|client|lost|duplicated|write pause|read pause');
 });

@@ -9,6 +9,7 @@ import {
   productionRows,
   pubSubRows,
   reportPlan,
+  serviceRows,
 } from '../src/benchmark/plan.ts';
 import { productionIds } from '../src/benchmark/production-tables.ts';
 import { tablesOf, withTables } from '../src/benchmark/report.ts';
@@ -31,7 +32,7 @@ function scenario(id: string, runs: readonly Record<string, number | null>[]): S
 const faults = [
   scenario('S1', [{ outage: 3000 }, { outage: 2000 }, { outage: 4000 }]),
   scenario('S2', [{ outage: null }, { outage: null }, { outage: 7 }]),
-  scenario('S3', [{ outage: 50, lost: 1000 }]),
+  scenario('S3', [{ outage: 50, lost: 1000, rejected: 0 }]),
   scenario('S15', [{ lost: 0 }]),
 ];
 const results: Results = { startedAt: '2026-12-01T00:00', command: '', machine: '', sections: { faults } };
@@ -43,10 +44,16 @@ test('reports a median only if most runs have a value', () => {
 
 test('replaces only the tables that were measured', () => {
   const marked = (name: string): string => `<!-- benchmark:${name} -->\n\nold\n\n<!-- /benchmark -->`;
-  const page = withTables(`${marked('headline')}\n${marked('failovers')}\n`, tablesOf(results));
+  const page = withTables(`${marked('production')}\n${marked('failovers')}\n`, tablesOf(results));
   expect(page).toContain('| ioredis | 50 ms, 1,000 lost | 3,000 ms | never recovers |');
   expect(page.match(/old/g)).toHaveLength(1);
-  expect(page).toContain(marked('headline'));
+  expect(page).toContain(marked('production'));
+});
+
+test("a cell of the README's table has the pause, and a count only if it is not zero", () => {
+  expect(tablesOf(results)['headline']).toContain(
+    '| ioredis | 0.05 s, 1,000 lost | 3.0 s | never recovers |',
+  );
 });
 
 test('updates the machine only for the sections that were measured, and merges equal lines', () => {
@@ -61,6 +68,8 @@ test('the report measures every table that the pages mark', () => {
     cpu writePauseMs readPauseMs duplicated rejected missed`.split(/\s+/);
   const figures = {
     ...Object.fromEntries(names.map((name) => [name, 1000])),
+    rss: 70e6,
+    idleCpu: 8000,
     ratio: 0.9,
     added: 12,
     p99Ratio: 1.1,
@@ -76,6 +85,7 @@ test('the report measures every table that the pages mark', () => {
     sections: {
       faults: plan.faults.map((step) => measured(step.scenario.id, step.clients)),
       production: productionIds.map((id) => measured(id, Object.keys(productionRows))),
+      service: [measured('service', Object.keys(serviceRows))],
       pubsub: [measured('pubsub', Object.keys(pubSubRows))],
       lag: [...plan.lagsMs.map((ms) => `lag-${ms}`), ...plan.bulkSizes.map((size) => `bulk-${size}`)].map(
         (id) => ({
@@ -101,6 +111,7 @@ test('the report measures every table that the pages mark', () => {
   for (const table of Object.values(tables)) expect(table).not.toContain('–');
   expect(tables['throughput']).toContain('| GLIDE | 0.90 (0.90 to 0.90) |');
   expect(tables['cost']).toContain('| BullMQ | 12 µs (12 to 12) | 1,000 | 1.2× |');
+  expect(tables['service']).toContain('| ioredis | 1.00 ms | 70 MB | 0.8% |');
   expect(tables['lag']).toContain('| lag-100 | 1,000 |');
   expect(tables['conditions']).toContain('| jitter | 1,000 (0.90×) | 1,000 ms (1.10×) |');
 });

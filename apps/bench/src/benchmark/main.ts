@@ -16,16 +16,31 @@ import { measureLag } from './lag.ts';
 import { loads, measureLoad } from './loads.ts';
 import { describeMachine } from './machine.ts';
 import { measureCondition } from './paced.ts';
-import { cacheRows, conditionRows, failoverRows, productionRows, reportPlan, type Plan } from './plan.ts';
+import {
+  cacheRows,
+  conditionRows,
+  failoverRows,
+  productionRows,
+  reportPlan,
+  serviceRows,
+  type Plan,
+} from './plan.ts';
 import { measureProduction } from './production.ts';
 import { measurePubSub } from './pubsub.ts';
 import { writeReport } from './report.ts';
-import { renderScenario, type Results, type ScenarioResult, sectionNames } from './results.ts';
+import {
+  renderScenario,
+  type Results,
+  type ScenarioResult,
+  type SectionName,
+  sectionNames,
+} from './results.ts';
+import { measureService, serviceMethod } from './service.ts';
 import { allLoads, withClients } from './throughput/loads.ts';
 import { defaultMethod, measureThroughput } from './throughput/measure.ts';
 
 interface Options {
-  readonly section?: readonly (typeof sectionNames)[number][];
+  readonly section?: readonly SectionName[];
   readonly scenario?: readonly string[];
   readonly client?: readonly string[];
   readonly mode: readonly Mode[];
@@ -42,6 +57,8 @@ interface Options {
 const ids = scenarios.map(({ id }) => id);
 const families = [...new Set(ids.map((id) => id.replace(/[a-z]$/, '')))].filter((id) => !ids.includes(id));
 const kinds = ['ours', 'peer', 'plain'];
+/** `coordinated` needs Valkey 9, so it runs only when it is named. */
+const defaultSections: readonly SectionName[] = sectionNames.filter((name) => name !== 'coordinated');
 const conditionMs = 7000;
 const lagFailovers = 12;
 
@@ -69,7 +86,7 @@ else writeReport(JSON.parse(readFileSync(options.render, 'utf8')) as Results);
 
 /** The measurements that the options select. `--report` selects only those of the published tables. */
 function planOf({ section, scenario, mode: modes, report }: Options): Plan {
-  const chosen = section ?? (scenario ? ['faults'] : sectionNames);
+  const chosen = section ?? (scenario ? ['faults'] : defaultSections);
   const published = reportPlan(chosen);
   if (report && !scenario) return published;
   const requested = scenario?.flatMap((id) =>
@@ -147,7 +164,12 @@ async function measure(plan: Plan, { client, runs, keys, busy, json, report }: O
   if (plan.durable) await record('features', 'durable', measureDurable());
   for (const fault of plan.cacheFaults)
     await record('features', fault.id, measureCaches(fault, clientsNamed(Object.keys(cacheRows))));
-  if (plan.throughput.length + plan.loads.length + plan.conditions.length > 0) build();
+  if (plan.service || plan.throughput.length + plan.loads.length + plan.conditions.length > 0) build();
+  if (plan.service) {
+    const clients = clientsNamed(client ?? Object.keys(serviceRows));
+    const method = { ...serviceMethod, runs: runs ?? serviceMethod.runs };
+    await record('service', 'service', measureService(clients, method));
+  }
   for (const condition of plan.conditions) {
     const clients = clientsNamed(client ?? Object.keys(conditionRows));
     await record(

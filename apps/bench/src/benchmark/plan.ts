@@ -25,19 +25,30 @@ export interface Plan {
   readonly durable: boolean;
   readonly production: boolean;
   readonly pubSub: boolean;
+  readonly service: boolean;
   /** How far the replica is behind. */
   readonly lagsMs: readonly number[];
   /** The jobs in each call of `addBulk()`. */
   readonly bulkSizes: readonly number[];
 }
 
-/** The rows of the failover table: a label by client name. */
-export const failoverRows: Readonly<Record<string, string>> = {
+/** The rows of the README's table: a label by client name. Both node-redis clients are `createSentinel()`. */
+export const headlineRows: Readonly<Record<string, string>> = {
   'switchmaster-ioredis6': '**ioredis with switchmaster**',
   ioredis6: 'ioredis',
   'ioredis6-tuned': 'ioredis, tuned',
-  'switchmaster-node-redis6': '**node-redis with switchmaster**',
+  'switchmaster-node-redis6-sentinel': '**node-redis with switchmaster**',
   'node-redis6': 'node-redis',
+};
+
+/** Tuning affects only failovers. */
+export const serviceRows: Readonly<Record<string, string>> = Object.fromEntries(
+  Object.entries(headlineRows).filter(([name]) => name !== 'ioredis6-tuned'),
+);
+
+export const failoverRows: Readonly<Record<string, string>> = {
+  ...headlineRows,
+  'switchmaster-node-redis6': '**`createClient()`, `repeat`**',
   'switchmaster-valkey-glide': '**GLIDE with switchmaster**',
   'switchmaster-proxy': '**switchmaster proxy**',
   haproxy: 'HAProxy',
@@ -47,7 +58,7 @@ export const productionRows: Readonly<Record<string, string>> = {
   'switchmaster-ioredis6': '**ioredis with switchmaster**',
   ioredis6: 'ioredis',
   'ioredis6-tuned': 'ioredis, tuned',
-  'switchmaster-node-redis6-default': '**node-redis with switchmaster**',
+  'switchmaster-node-redis6-default': '**`createClient()`**',
   'node-redis6': 'node-redis',
   'switchmaster-cache-manager': '**cache store**',
   'keyv-redis': '`@keyv/redis`',
@@ -72,7 +83,7 @@ export const conditionRows: Readonly<Record<string, string>> = {
 export const guardRows: Readonly<Record<string, string>> = {
   'switchmaster-ioredis6': '**ioredis with switchmaster**',
   ioredis6: 'ioredis',
-  'switchmaster-node-redis6': '**node-redis with switchmaster**',
+  'switchmaster-node-redis6': '**`createClient()`, `repeat`**',
   'node-redis6': 'node-redis',
 };
 
@@ -92,9 +103,10 @@ export const cacheRows: Readonly<Record<string, string>> = {
 };
 
 const publishedFaults: readonly FaultStep[] = [
-  ...Object.entries({ S3: 3, S15: 1, S1: 3, S2: 3 }).map(([id, runs]) =>
+  ...Object.entries({ S3: 3, S1: 3, S2: 3, S15: 1 }).map(([id, runs]) =>
     step('faults', id, failoverRows, runs),
   ),
+  step('coordinated', 'S19', headlineRows, 5),
   step('features', 'S13c', guardRows, 3),
   step('features', 'S7b', partitionRows, 1),
 ];
@@ -111,6 +123,7 @@ export function reportPlan(sections: readonly SectionName[]): Plan {
     durable: hasFeatures,
     production: sections.includes('production'),
     pubSub: sections.includes('pubsub'),
+    service: sections.includes('service'),
     lagsMs: sections.includes('lag') ? lagsMs : [],
     bulkSizes: sections.includes('lag') ? bulkSizes : [],
   };

@@ -14,8 +14,6 @@ export const publishedFaults: readonly { readonly kind: FaultKind; readonly titl
 
 export const productionIds: readonly string[] = publishedFaults.map(({ kind }) => productionId(kind));
 
-export const headlineIds: readonly string[] = (['failover', 'crash', 'hang'] as const).map(productionId);
-
 export function productionId(kind: FaultKind): string {
   return `production-${kind}`;
 }
@@ -32,39 +30,24 @@ export const figures: readonly Quantity[] = [
   { name: 'missed', title: 'missed reads', unit: 'count' },
 ];
 
-/** A row for each fault and client. A cell has the median, and in parentheses the worst run if that differs. */
+/**
+ * A row for each fault and client, without the columns that are zero in every run. A cell has the median, and in
+ * parentheses the worst run if that differs.
+ */
 export function fullTable(faults: readonly ScenarioResult[]): Table {
+  const columns = figures.filter(({ name }) =>
+    faults.some((fault) => fault.clients.some(({ client }) => valuesOf(fault, client, name).some(Boolean))),
+  );
   const rows = faults.flatMap((fault) =>
     Object.entries(productionRows).map(([client, label], i) => [
       i === 0 ? fault.title : '',
       label,
-      ...figures.map(({ name, unit }) =>
+      ...columns.map(({ name, unit }) =>
         spread(valuesOf(fault, client, name), unit === 'ms' ? formatSeconds : formatCount),
       ),
     ]),
   );
-  return [['fault', 'client', ...figures.map(({ title }) => title)], rows];
-}
-
-/** A row for each Redis client, and a column for each of {@link headlineIds}. A cell has medians. */
-export function headlineTable(faults: readonly ScenarioResult[]): Table {
-  const rows = Object.entries(productionRows)
-    .filter(([client]) => /ioredis|node-redis/.test(client))
-    .map(([client, label]) => [label, ...faults.map((fault) => impact(fault, client))]);
-  return [['client', 'planned failover', 'crash', 'hung master'], rows];
-}
-
-function impact(fault: ScenarioResult, client: string): string {
-  const pauses = valuesOf(fault, client, 'writePauseMs');
-  if (pauses.length === 0) return '–';
-  const pause = median(pauses);
-  const counts = ['lost', 'rejected', 'duplicated'].flatMap((name) => {
-    const count = median(valuesOf(fault, client, name));
-    // For a client that no longer writes, zeros would read as a good result.
-    const showsZero = name !== 'duplicated' && pause < Infinity;
-    return count > 0 || showsZero ? [`${formatCount(count)} ${name}`] : [];
-  });
-  return [...counts, formatSeconds(pause)].join(', ');
+  return [['fault', 'client', ...columns.map(({ title }) => title)], rows];
 }
 
 function spread(values: readonly number[], format: (value: number) => string): string {
@@ -79,6 +62,6 @@ function valuesOf({ clients }: ScenarioResult, client: string, name: string): nu
   return clients.find((one) => one.client === client)?.runs.map((run) => run.figures[name] ?? Infinity) ?? [];
 }
 
-function formatSeconds(ms: number): string {
+export function formatSeconds(ms: number): string {
   return ms === Infinity ? 'never recovers' : `${(ms / 1000).toFixed(ms < 995 ? 2 : 1)} s`;
 }

@@ -10,11 +10,13 @@ import {
   durableRows,
   failoverRows,
   guardRows,
+  headlineRows,
   lagsMs,
   partitionRows,
   pubSubRows,
+  serviceRows,
 } from './plan.ts';
-import { fullTable, headlineIds, headlineTable, productionIds } from './production-tables.ts';
+import { formatSeconds, fullTable, productionIds } from './production-tables.ts';
 import { medianOf, type Results, type ScenarioResult, sectionNames } from './results.ts';
 import { publishedLoads } from './throughput/loads.ts';
 import { costTable, ratioTable } from './throughput/tables.ts';
@@ -55,7 +57,16 @@ export function tablesOf(results: Results, page: string = ''): Record<string, st
   const loadIds = publishedLoads.map(({ id }) => id);
   return {
     production: from(productionIds, (...faults) => markdown(...fullTable(faults))),
-    headline: from(headlineIds, (...faults) => markdown(...headlineTable(faults))),
+    headline: from(['S3', 'S1', 'S2'], (...faults) =>
+      table(
+        headlineRows,
+        byFault(faults, (fault) => impact(fault, formatSeconds)),
+      ),
+    ),
+    coordinated: from(['S19'], (failover) =>
+      table(headlineRows, { 'coordinated failover': impact(failover) }),
+    ),
+    service: from(['service'], serviceTable),
     machines: machineLines(results, page),
     pubsub: from(['pubsub'], pubSubTable),
     failovers: from(['S15', 'S3', 'S1', 'S2'], (bulk, ...faults) =>
@@ -102,6 +113,15 @@ function pubSubTable(result: ScenarioResult): string {
     (client) => `${show(result, client, 'missed')} missed, ${show(result, client, 'duplicated')} duplicated`,
   );
   return markdown(['', ...Object.values(pubSubRows)], [[result.title, ...cells]]);
+}
+
+function serviceTable(result: ScenarioResult): string {
+  return table(serviceRows, {
+    'CPU time per request': (client) =>
+      show(result, client, 'cpu', (micros) => `${(micros / 1000).toFixed(2)} ms`),
+    'peak memory': (client) => show(result, client, 'rss', (bytes) => `${formatCount(bytes / 1e6)} MB`),
+    'idle CPU': (client) => show(result, client, 'idleCpu', (micros) => `${(micros / 10_000).toFixed(1)}%`),
+  });
 }
 
 /** Formats one client's result. */
@@ -165,11 +185,13 @@ function formatRatio(ratio: number): string {
 }
 
 /** The write pause, followed by the lost and rejected writes, if any. */
-function impact(result: ScenarioResult): Cell {
+function impact(result: ScenarioResult, format = formatMs): Cell {
   return (client) => {
     const ms = medianOf(result, client, 'outage');
     if (ms === undefined) return notMeasured;
-    return [ms === null ? 'never recovers' : formatMs(ms), ...lossesOf(result, client)].join(', ');
+    // For a client that never recovers, the number of hung writes depends only on the load.
+    const names = ms === null ? ['lost', 'rejected'] : undefined;
+    return [ms === null ? 'never recovers' : format(ms), ...lossesOf(result, client, names)].join(', ');
   };
 }
 
@@ -180,8 +202,8 @@ function losses(result: ScenarioResult): Cell {
       : lossesOf(result, client).join(', ') || '0 lost';
 }
 
-function lossesOf(result: ScenarioResult, client: string): string[] {
-  return ['lost', 'rejected', 'hung'].flatMap((name) => {
+function lossesOf(result: ScenarioResult, client: string, names = ['lost', 'rejected', 'hung']): string[] {
+  return names.flatMap((name) => {
     const value = medianOf(result, client, name);
     return value ? [`${formatCount(value)} ${name}`] : [];
   });

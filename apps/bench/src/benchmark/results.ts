@@ -5,14 +5,17 @@ import { type Colors, renderTable } from '../util/terminal.ts';
 /**
  * `faults` runs the failover scenarios, and `features` those of the guard, partitions, `durable` and the cache.
  * `production` fails over the production deployment, and `lag` deployments whose replica is behind. `pubsub`
- * counts missed messages. The other sections compare a client with its library's plain client.
+ * counts missed messages, and `coordinated` needs Valkey 9. The other sections compare a client with its
+ * library's plain client.
  */
 export const sectionNames = [
   'faults',
+  'coordinated',
   'production',
   'pubsub',
   'lag',
   'features',
+  'service',
   'throughput',
   'conditions',
   'latency',

@@ -166,6 +166,22 @@ export const scenarios: readonly Scenario[] = [
       for (const leader of cluster.sentinelHandles.slice(0, 1)) cluster.proxy(leader).delayMs = 50;
     },
   },
+  {
+    ...planned,
+    id: 'S19',
+    title: 'coordinated failover of Valkey 9',
+    action: 'SENTINEL FAILOVER COORDINATED',
+    isOptIn: true,
+    mode: 'pipelined',
+    // With 1000, the sentinels mark a master as down during the handover.
+    cluster: { downAfterMs: 5000 },
+    fault: async (cluster) => {
+      for (const leader of cluster.sentinelHandles.slice(0, 1))
+        await cluster.sentinelCommand(leader, 'SENTINEL', 'FAILOVER', cluster.name, 'COORDINATED');
+    },
+    needsOwnServers: false,
+    minMs: 5000,
+  },
 ];
 
 export function scenarioNamed(id: string): Scenario {
