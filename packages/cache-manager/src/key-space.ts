@@ -3,22 +3,27 @@ import { validate } from '@switchmaster/core/internal';
 import type { StaleRange } from './journal/stale-range.ts';
 import { parseNamespace } from './layout/keys.ts';
 import { layouts, type Layout } from './layout/layout.ts';
-import type { ParsedStoreOptions } from './options.ts';
+import type { ParsedStoreOptions, StoreOptions } from './options.ts';
 
 /** A store's current namespace, which Keyv can change, and the Redis keys that belong to it. */
 export class KeySpace {
+  /** The first Keyv that took the store, if it is known. */
+  owner: { readonly namespace: string | undefined } | undefined;
+  readonly #configured: string | undefined;
   readonly #options: ParsedStoreOptions;
   readonly #layout: Layout;
   #namespace: string;
   #isDefaultIntended: boolean;
   #isUnset = false;
+  #firstAssigned: string | undefined;
+  #hasReportedOverwrite = false;
 
-  /** @param isExplicit Whether the application has set `namespace` or `layout` on the store. */
-  constructor(options: ParsedStoreOptions, isExplicit: boolean) {
+  constructor(options: ParsedStoreOptions, explicit: StoreOptions) {
     this.#options = options;
     this.#layout = layouts[options.layout](options.keyPrefixSeparator);
     this.#namespace = options.namespace;
-    this.#isDefaultIntended = isExplicit;
+    this.#isDefaultIntended = (explicit.namespace ?? explicit.layout) !== undefined;
+    this.#configured = explicit.namespace;
     if (options.prefixes.ignored) process.emitWarning(ignoredPrefixMessage(options), 'SwitchmasterWarning');
   }
 
@@ -30,8 +35,10 @@ export class KeySpace {
     const { namespace: initial, keyPrefixSeparator } = this.#options;
     this.#namespace = namespace ? parseNamespace(namespace, keyPrefixSeparator) : initial;
     this.#isUnset = !namespace;
+    this.#firstAssigned ??= this.#namespace;
     // The application may set a namespace right after it has created the Keyv.
     queueMicrotask(() => this.#warnIfUnset());
+    queueMicrotask(() => this.#warnIfOverwritten());
   }
 
   get prefix(): string {
@@ -54,6 +61,25 @@ export class KeySpace {
     if (glob === '*' || this.#layout.owns(glob)) return { prefix: this.prefix, glob };
     const expected = `a pattern without '${this.#options.keyPrefixSeparator}', because such keys belong to other namespaces`;
     throw validate.invalid('pattern', expected, validate.show(glob));
+  }
+
+  /** A Keyv may change its own namespace. If the Keyv is unknown, only a default counts as changed on purpose. */
+  #expectedNamespace(): string | undefined {
+    const first = this.#firstAssigned;
+    if (this.#namespace === first) return this.#configured;
+    if (this.owner) return this.owner.namespace || this.#options.namespace;
+    return first === 'keyv' || first === this.#options.namespace ? this.#configured : first;
+  }
+
+  #warnIfOverwritten(): void {
+    const expected = this.#expectedNamespace() ?? this.#namespace;
+    if (expected === this.#namespace || this.#options.layout !== 'keyv' || this.#hasReportedOverwrite) return;
+    this.#hasReportedOverwrite = true;
+    process.emitWarning(
+      `Keyv has replaced the store's namespace '${expected}' with '${this.#namespace}', so two caches may read or clear each other's entries. ` +
+        'Give each Keyv its own store and set `namespace` on the Keyv, or use createStore({ namespace }).',
+      'SwitchmasterWarning',
+    );
   }
 
   #warnIfUnset(): void {

@@ -23,7 +23,12 @@ export function setOwner(store: object, keyv: Keyv): void {
 function patchKeyv(): void {
   const name = '_isValidStorageAdapter';
   const original: unknown = Reflect.get(Keyv.prototype, name);
-  if (typeof original !== 'function') return;
+  if (typeof original !== 'function') {
+    const message = `This version of Keyv lacks ${name}(), so a Keyv that you create does not share \`throwOnErrors\` with its SwitchmasterStore. Set the option on both, or use keyv 5.6.`;
+    // Keyv 6 has no such option.
+    if ('throwOnErrors' in Keyv.prototype) process.emitWarning(message, 'SwitchmasterWarning');
+    return;
+  }
   Reflect.set(Keyv.prototype, name, function (this: Keyv, store: object): unknown {
     setOwner(store, this);
     return original.call(this, store) as unknown;

@@ -39,8 +39,9 @@ export class SwitchmasterStore {
       // Otherwise Keyv would swallow the store's rejections.
       if (parsed.throwOnErrors) keyv.throwOnErrors = true;
       errorSettings = keyv;
+      this.#keySpace.owner ??= keyv;
     });
-    this.#keySpace = new KeySpace(parsed, (options.namespace ?? options.layout) !== undefined);
+    this.#keySpace = new KeySpace(parsed, options);
     this.#backends = new BackendManager(parsed, {
       state: (state) => this.#emitter.emit('state', state),
       error: (error) => this.#emitter.emit('error', error),

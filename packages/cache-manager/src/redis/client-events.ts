@@ -10,6 +10,8 @@ interface Emitter<Event extends string> {
 
 /** Stores that share a client also share its event listeners, which avoids `MaxListenersExceededWarning`. */
 const listenersByClient = new WeakMap<object, Set<ConnectionListener>>();
+const leakThreshold = 500;
+const reportedClients = new WeakSet<object>();
 
 /** Subscribes `listener` to the client's connection state, and returns a function that unsubscribes it. */
 export function listen<Event extends string>(
@@ -26,6 +28,11 @@ export function listen<Event extends string>(
   // Wrapped, so that subscribing the same listener twice creates two subscriptions.
   const member: ConnectionListener = { ready: () => listener.ready(), lost: () => listener.lost() };
   listeners.add(member);
+  if (listeners.size >= leakThreshold && !reportedClients.has(client)) {
+    reportedClients.add(client);
+    const message = `Possible memory leak: ${leakThreshold} cache stores use one Redis client. Create a store once instead of per request, or call its disconnect().`;
+    process.emitWarning(message, 'SwitchmasterWarning');
+  }
   return () => listeners.delete(member);
 }
 

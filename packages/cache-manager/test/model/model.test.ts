@@ -1,5 +1,6 @@
 // For a longer search: MODEL_OPERATIONS=200000 MODEL_SEED=1 pnpm test packages/cache-manager/test/model
 
+import { remainingPublishDelayMs } from '@switchmaster/core/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { History } from './history.ts';
 
@@ -32,6 +33,8 @@ function explain({ violation = '', trace }: History): string {
 test(
   `no rule is broken in ${operations} random operations`,
   async () => {
+    // A planned failover in the previous test file stops the timeouts of every store, in real time.
+    await vi.waitUntil(() => remainingPublishDelayMs() === 0, 20_000);
     const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
     onTestFinished(() => warn.mockRestore());
     for (let seed = firstSeed, done = 0; done < operations; seed++) {
