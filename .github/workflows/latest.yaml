@@ -1,6 +1,6 @@
 name: latest
 
-# Tests the newest client versions daily, so that we see a breaking change before users do.
+# Tests the newest clients, Keyv and Nest daily, so that we see a breaking change before users do.
 on:
   schedule:
     - cron: '0 5 * * *'
@@ -20,3 +20,15 @@ jobs:
           node-version: 24
       - run: npx --yes pnpm@12 update --recursive --latest ioredis iovalkey redis @valkey/valkey-glide bullmq
       - run: npx --yes pnpm@12 test --all conformance packages/ioredis packages/node-redis packages/valkey-glide
+
+  keyv-and-nest:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      # Without --latest, to stay within the supported ranges: the store depends on Keyv 5.
+      - run: npx --yes pnpm@12 update --recursive keyv keyv6 cache-manager '@nestjs/*'
+      - run: npx --yes pnpm@12 test --all packages/cache-manager packages/nestjs

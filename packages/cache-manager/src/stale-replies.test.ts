@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Follower, Resolver } from '@switchmaster/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { Journal } from './journal/journal.ts';
 import { SwitchmasterStore } from './store.ts';
 
 /** Two servers behind one client. The test decides when the replies arrive and when the store learns of the failover. */
@@ -110,6 +111,22 @@ test('a read that the client resends to the new master waits for the repeated de
   deployment.deliverReplies();
   expect(await read).toBeUndefined();
 });
+
+test.each<[string, (store: SwitchmasterStore) => Promise<unknown>]>([
+  ['get()', (store) => store.get('a')],
+  ['getMany()', async (store) => (await store.getMany(['a']))[0]],
+])(
+  '%s misses a key that was invalid at its start, even if the journal is empty at the reply',
+  async (_, read) => {
+    const { store } = new Deployment();
+    // The journal returns a promise when it has too many patterns to compare at once.
+    const isInvalid = vi.spyOn(Journal.prototype, 'isInvalid').mockResolvedValueOnce(true);
+    onTestFinished(() => isInvalid.mockRestore());
+    expect(await read(store)).toBeUndefined();
+    isInvalid.mockResolvedValueOnce(false);
+    expect(await read(store)).toBe('old value');
+  },
+);
 
 test('clear() starts over if it scanned the old master', async () => {
   const deployment = new Deployment();
