@@ -1,3 +1,4 @@
+import type { Resolver } from '@switchmaster/core';
 import {
   eventually,
   expectNoLeaks,
@@ -7,7 +8,7 @@ import {
 } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { getRedisToken, SwitchmasterModule } from '../src/index.ts';
+import { getRedisToken, getResolverToken, SwitchmasterModule } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { moduleOf, start } from './applications.ts';
 import { libraries, pool, type Library } from './libraries.ts';
@@ -97,6 +98,35 @@ test('a shutdown hook that waits for Redis does not block shutdown during an out
   await Promise.all([...small.nodes, ...sentinels].map((member) => small.kill(member)));
   await eventually(() => expect(app.get<Redis>(getRedisToken()).status).not.toBe('ready'));
   await app.close();
+});
+
+test('an open request outlasts a failover, unless `shutdownTimeoutMs` is set', async () => {
+  await using small = await startCluster({ replicas: 1, sentinels: 1 });
+  const master = await small.settled();
+  const { name, sentinels } = small;
+  const serve = async (options: { shutdownTimeoutMs?: number }): Promise<() => Promise<unknown>> => {
+    let request: Promise<unknown> | undefined;
+    const server = { provide: 'server', useValue: { onApplicationShutdown: () => request } };
+    const client = ioredis({ maxRetriesPerRequest: null });
+    const connection = SwitchmasterModule.forRoot({ name, sentinels, client, ...options });
+    const { app } = await start([moduleOf({ imports: [connection], providers: [server] })]);
+    const redis = app.get<Redis>(getRedisToken());
+    await redis.ping();
+    return async () => {
+      await eventually(() => !app.get<Resolver>(getResolverToken()).topology.verified);
+      request = redis.set('key', 'value').catch(() => 'failed');
+      await app.close();
+      return await request;
+    };
+  };
+  const [byDefault, withTimeout] = await Promise.all([serve({}), serve({ shutdownTimeoutMs: 2500 })]);
+  // This quorum delays the failover until the explicit timeout has passed.
+  await small.sentinelCommand(0, 'SENTINEL', 'SET', name, 'quorum', '2');
+  await small.kill(master);
+  const reply = byDefault();
+  expect(await withTimeout()).toBe('failed');
+  await small.sentinelCommand(0, 'SENTINEL', 'SET', name, 'quorum', '1');
+  expect(await reply).toBe('OK');
 });
 
 function ping(running: readonly Running[]): void {

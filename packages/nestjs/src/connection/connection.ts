@@ -6,6 +6,7 @@ import type { RedisReference } from '../tokens.ts';
 import { withErrorContext, type ParsedOptions } from '../options.ts';
 import type { RateLimitedLogger } from './rate-limited-logger.ts';
 import { logEvents } from './log-events.ts';
+import { untilMaster } from './shutdown.ts';
 import { messageOf, untilReady } from './startup.ts';
 
 /**
@@ -24,6 +25,8 @@ export interface ConnectionDeps {
   readonly factories: Factories;
   readonly log: RateLimitedLogger;
   readonly emit: EventSink['emit'];
+  /** Whether shutdown may wait for a failover beyond `shutdownTimeoutMs`. */
+  readonly awaitsFailover: boolean;
 }
 
 /** The interface through which providers use a connection. The testing module implements it with mocks. */
@@ -100,10 +103,11 @@ export class Connection implements ClientSource {
     return this.#closing;
   }
 
-  /** Closes the connection if no master is available within `shutdownTimeoutMs`. */
+  /** Closes the connection if no master is available in time. */
   async closeIfNoMaster(): Promise<void> {
-    const signal = AbortSignal.timeout(this.#options.shutdownTimeoutMs);
-    await this.#resolver?.master({ signal }).catch(() => this.close());
+    if (!this.#resolver) return;
+    const { shutdownTimeoutMs } = this.#options;
+    await untilMaster(this.#resolver, shutdownTimeoutMs, this.#deps.awaitsFailover).catch(() => this.close());
   }
 
   async #close(): Promise<void> {

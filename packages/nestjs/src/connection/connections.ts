@@ -69,6 +69,7 @@ export class Connections implements OnModuleInit, BeforeApplicationShutdown, OnA
       factories: this.#factories,
       log,
       emit: this.#emitter(parsed, log),
+      awaitsFailover: options.shutdownTimeoutMs === undefined,
     });
     this.#connections.push(connection);
     return connection;
