@@ -147,6 +147,18 @@ test('stays subscribed to the reply channel between requests', async () => {
   expect(await master.command('INFO', 'commandstats')).not.toContain('cmdstat_unsubscribe');
 });
 
+test('keeps at most 1,000 idle reply channels, and subscribes again to one that it has left', async () => {
+  const master = await cluster.settled();
+  await using running = await run(cluster);
+  const channels = (): Promise<unknown> => master.command('PUBSUB', 'CHANNELS', '*.reply');
+  expect(await double(running.proxy, 1)).toBe(2);
+  const requests = Array.from({ length: 1100 }, (_, id) => running.proxy.send(`device.${id}`, 1).subscribe());
+  await eventually(async () => expect(await channels()).toHaveLength(1101));
+  for (const request of requests) request.unsubscribe();
+  expect(await double(running.proxy, 2)).toBe(4);
+  await eventually(async () => expect(await channels()).toHaveLength(1000));
+});
+
 test('logs the reconnect attempts of an outage once per kind', async () => {
   await using small = await startCluster({ replicas: 0, sentinels: 1 });
   await using running = await run(small, { retryDelay: 1, connectTimeout: 200 });

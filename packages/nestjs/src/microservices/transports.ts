@@ -1,15 +1,18 @@
 import { isSwitchmasterError } from '@switchmaster/core';
 import type { LoggerService } from '@nestjs/common';
-import { ClientRedis, ServerRedis } from '@nestjs/microservices';
+import { ClientRedis, ServerRedis, type ReadPacket, type WritePacket } from '@nestjs/microservices';
 import { RateLimitedLogger } from '../connection/rate-limited-logger.ts';
 import { withTimeout } from '../timeout.ts';
 import { destroy, close, type Closable } from '../ioredis/lifecycle.ts';
 import { PublishGate, type Publisher } from './publish-gate.ts';
+import { ReplyChannels } from './reply-channels.ts';
 
 /** How long closing waits for pending commands. A planned failover can hold them for over a second. */
 const quitTimeoutMs = 2000;
 
 export class SentinelClient extends ClientRedis {
+  readonly #channels = new ReplyChannels();
+
   constructor(options: ConstructorParameters<typeof ClientRedis>[0]) {
     super(options);
     limitConnectionLogs(this.logger);
@@ -35,8 +38,30 @@ export class SentinelClient extends ClientRedis {
     Object.assign(this, { pubClient: null, subClient: null });
   }
 
+  /** Counts the requests of each channel. Nest 10 does not count those that still wait for their subscription. */
+  protected override publish(packet: ReadPacket, callback: (packet: WritePacket) => unknown): () => void {
+    const channel = this.getReplyPattern(this.normalizePattern(packet.pattern as string));
+    let cleanup: (() => void) | undefined;
+    let hasEnded = false;
+    this.#channels.begin(channel, () => {
+      if (!hasEnded) cleanup = super.publish(packet, callback);
+    });
+    return () => {
+      hasEnded = true;
+      cleanup?.();
+      this.#channels.end(channel);
+      if ((this.subClient as Closable | null)?.status === 'ready')
+        this.#channels.trim((idle) => this.#unsubscribe(idle));
+    };
+  }
+
+  async #unsubscribe(channel: string): Promise<void> {
+    await (this.subClient as TransportClient).call('unsubscribe', channel).catch(() => {});
+    this.subscriptionsCount.delete(channel);
+  }
+
   /**
-   * Stays subscribed to each pattern's reply channel. Nest unsubscribes after the last request, but during an outage
+   * Stays subscribed to the reply channel. Nest unsubscribes after the last request, but during an outage
    * ioredis sends that `UNSUBSCRIBE` only after reconnecting, and a newer request would then miss its reply.
    */
   protected override unsubscribeFromChannel(channel: string): void {
