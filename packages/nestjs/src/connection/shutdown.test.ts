@@ -30,6 +30,7 @@ test.each<[object, number]>([
   [{ replicas: [] }, 2000],
   [{ replicas: [{ healthy: false, priority: 100 }] }, 2000],
   [{ replicas: [{ healthy: true, priority: 0 }] }, 2000],
+  [{ promotableReplicas: 0 }, 2000],
   [{ sentinels: [] }, 2000],
   [{ sentinels: [{ state: 'lost' }] }, 2000],
   [{ minority: true, phase: 'holding' }, 2000],

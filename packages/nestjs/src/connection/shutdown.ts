@@ -22,8 +22,10 @@ export async function untilMaster(
 }
 
 /** Whether the sentinels are reachable, and can promote a replica or have begun to. */
-function expectsMaster({ sentinels, minority, phase, candidate, replicas }: TopologySnapshot): boolean {
+function expectsMaster(topology: TopologySnapshot): boolean {
+  const { sentinels, minority, phase, candidate, replicas, promotableReplicas } = topology;
   if (minority || !sentinels.some(({ state }) => state === 'connected')) return false;
   if (phase === 'holding' || candidate) return true;
-  return replicas.some(({ healthy, priority }) => healthy && priority > 0);
+  // Without a master, a stopped replica counts as healthy until the sentinels mark it as down.
+  return promotableReplicas !== 0 && replicas.some(({ healthy, priority }) => healthy && priority > 0);
 }
