@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { demotionDeadline } from './pause.ts';
-import { recoveryHint } from './report.ts';
-import { assertNoRestart } from './restart.ts';
+import { assertNoRestart, recoveryHint } from './restart.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
@@ -60,7 +59,7 @@ async function checkNewMaster(context: SwitchoverContext): Promise<void> {
   } catch (error) {
     // Otherwise the blocked writes would be acknowledged when the pause expires, and lost in a later demotion.
     await master.transaction(...killClients).catch(() => {});
-    progress.recoveryHint = recoveryHint(master.label, candidate.label);
+    progress.recoveryHint = recoveryHint(context);
     throw new Error(`${(error as Error).message}. ${progress.recoveryHint}`, { cause: error });
   }
 }

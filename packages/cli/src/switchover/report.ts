@@ -144,14 +144,6 @@ function toCommandArgs(address: string): string {
   return `${quote(host, 'redis-cli')} ${port}`;
 }
 
-/**
- * Copies the data to the new master, because another failover could promote a replica that has lost it too. The longer
- * write pause blocks the sentinels' `REPLICAOF`: see `demotesAfterPause()`.
- */
-export function recoveryHint(from: string, to: string): string {
-  return `${from} has every write from before the switchover, until the sentinels demote it in about 20 s. If ${to} is down, keep it stopped, and run "switchmaster doctor". Otherwise, to replace its data with that of ${from}, run CLIENT PAUSE 3600000 WRITE at ${from}, then REPLICAOF ${toCommandArgs(from)} at ${to}. When its INFO shows master_link_status:up, run REPLICAOF NO ONE at ${to}, then "switchmaster repair". If that takes more than 10 s, prevent a failover meanwhile with "switchmaster pause --for 1h".`;
-}
-
 /** What a failed action leaves behind, and how to fix it. */
 const cleanupHints: Readonly<Partial<Record<Action, (from: string, to: string) => string>>> = {
   demote: (from, to) => `${from} may still be a master: run REPLICAOF ${toCommandArgs(to)} on it.`,

@@ -1,4 +1,5 @@
 import { ReplyError } from '@switchmaster/core';
+import { quote } from '../quote.ts';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { parseInfo } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
@@ -17,4 +18,13 @@ export async function queryRunId(node: ReconnectingConnection): Promise<string |
 export async function assertNoRestart({ candidate, progress }: SwitchoverContext): Promise<true> {
   if (progress.runId === undefined || progress.runId === (await queryRunId(candidate))) return true;
   throw new FatalError(`${candidate.label} has restarted, and may have lost data`);
+}
+
+/**
+ * Copies the data to the new master, because another failover could promote a replica that has lost it too. The longer
+ * write pause blocks the sentinels' `REPLICAOF`: see `demotesAfterPause()`.
+ */
+export function recoveryHint({ master, candidate }: SwitchoverContext): string {
+  const [from, to] = [master.label, candidate.label];
+  return `${from} has every write from before the switchover, until the sentinels demote it in about 20 s. If ${to} is down, keep it stopped, and run "switchmaster doctor". Otherwise, to replace its data with that of ${from}, run CLIENT PAUSE 3600000 WRITE at ${from}, then REPLICAOF ${quote(master.address.host, 'redis-cli')} ${master.address.port} at ${to}. When its INFO shows master_link_status:up, run REPLICAOF NO ONE at ${to}, then "switchmaster repair". If that takes more than 10 s, prevent a failover meanwhile with "switchmaster pause --for 1h".`;
 }

@@ -29,8 +29,11 @@ async function awaitCompletion(context: SwitchoverContext): Promise<string> {
   const { master, candidate, plan, limits } = context;
   let deadline = performance.now() + limits.verifyMs;
   const waitFor = async (what: string, check: () => Promise<boolean>): Promise<void> => {
-    const poll = async (): Promise<true | undefined> =>
-      (await check().finally(() => assertNoRestart(context))) || undefined;
+    const poll = async (): Promise<true | undefined> => {
+      const isDone = await check();
+      await assertNoRestart(context);
+      return isDone || undefined;
+    };
     await pollUntil(poll, { deadline, intervalMs: 20, what });
   };
   await waitFor(`${candidate.label} to report the master role`, async () => {
