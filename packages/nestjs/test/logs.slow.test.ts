@@ -165,10 +165,10 @@ describe.each(causes)('$title', ({ setUp, fault, logs, omits, except = {} }) => 
       await using sentinel = await startFakeSentinel({ master });
       const log = places[place](setUp({ master, sentinel }));
       const untilLogged = (line: RegExp) =>
-        eventually(() => expect(log(), log()).toMatch(line), { timeoutMs: 40_000 });
+        eventually(() => expect(log()).toMatch(line), { timeoutMs: 40_000 });
       if (fault) await untilLogged(started).then(() => fault({ master, sentinel }));
       await untilLogged(except[place] || logs);
-      if (omits) expect(log()).not.toMatch(omits);
+      expect(omits?.exec(log())?.[0]).toBeUndefined();
       expect(log()).not.toMatch(/-secret|switchmaster.*(is not a function|Cannot read)/i);
     },
   );

@@ -1,7 +1,7 @@
 // Connects with the library and the options in its arguments, prints `started`, and runs until it is killed.
 const [library = '', json = ''] = process.argv.slice(2);
 const options = JSON.parse(json) as never;
-const print = (error: unknown): void => console.log(String(error));
+const print = (line: unknown): void => void process.stdout.write(`${String(line)}\n`);
 
 const applications: Readonly<Record<string, () => Promise<unknown>>> = {
   async core() {
@@ -26,5 +26,5 @@ const applications: Readonly<Record<string, () => Promise<unknown>>> = {
   },
 };
 
-process.stdin.resume().on('end', () => process.exit());
-await applications[library]?.().then(() => console.log('started'), print);
+process.stdin.resume().on('end', () => process.kill(process.pid));
+await applications[library]?.().then(() => print('started'), print);
