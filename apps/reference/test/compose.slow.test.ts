@@ -101,8 +101,8 @@ test('the servers of the Compose file run the first example of the README, fail 
   // The first master may not have synchronized yet.
   await rm(join(folder, 'redis-1'), { recursive: true });
   await up();
-  const expectLog = (cwd: string, text: string): Promise<void> =>
-    eventually(async () => expect(await readFile(`${cwd}.log`, 'utf8')).toContain(text));
+  const expectLog = (cwd: string, line: string): Promise<void> =>
+    eventually(async () => expect(await readFile(`${cwd}.log`, 'utf8')).toContain(line));
   await expectLog(volume(port), 'This node is empty');
   await expectLog(join(folder, 'sentinel-1'), `for the master on port ${port}`);
   await writeFile(join(folder, 'sentinel-1/start-now'), '');
