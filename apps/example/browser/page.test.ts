@@ -63,11 +63,11 @@ test('a planned failover moves the master in the diagram, and no switchmaster la
     const table = await session.page.locator('#verdict table').innerText();
     expect(table).toMatch(/^ioredis with switchmaster\t0\t0\t0\t[\d,]+ ms\nioredis alone\t[1-9]/m);
     await screenshot(session.page, 'light');
-    // On a busy machine, the lost writes may have left the shortest time range by now.
+    // On a busy machine, the lost writes may have left the default time range by now.
     await session.page.locator('#span label', { hasText: '5 min' }).click();
     await session.page.locator('[data-plot=ioredis-sentinel] .lost', { hasText: /\d lost/ }).waitFor();
     expect(await session.page.locator('[data-plot=ioredis] .lost').innerText()).toBe('');
-    await session.page.locator('#span label', { hasText: '30 s' }).click();
+    await session.page.locator('#span label', { hasText: '1 min' }).click();
   }));
 
 test.each([

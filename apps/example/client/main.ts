@@ -53,7 +53,8 @@ const spans = [
   { value: '60', label: '1 min' },
   { value: '300', label: '5 min' },
 ];
-segmentedControl(byId('span'), spans, '30', (seconds) => {
+// Lost writes are known only about 25 s after a planned failover, and must still be in the plots then.
+segmentedControl(byId('span'), spans, '60', (seconds) => {
   plots.show(Number(seconds) * 1000);
 });
 
