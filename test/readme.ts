@@ -96,12 +96,10 @@ export async function typeErrors(
       JSON.stringify({
         extends: join(root, 'tsconfig.base.json'),
         compilerOptions: {
-          ...{
-            noUnusedLocals: false,
-            isolatedDeclarations: false,
-            declaration: false,
-            declarationMap: false,
-          },
+          noUnusedLocals: false,
+          isolatedDeclarations: false,
+          declaration: false,
+          declarationMap: false,
           typeRoots: [join(root, 'node_modules/@types')],
           paths: {
             ...Object.fromEntries([...sourceEntries].map(([name, path]) => [name, [path]])),

@@ -40,7 +40,15 @@ export const moduleSummaries: ReadonlyMap<string, string> = new Map([
 
 /** The exports that a new user needs first. Each page lists its own before all others, in this order. */
 export const mainExports: readonly string[] = [
-  ...['createResolver', 'createFailoverStream', 'createClientFactory'],
-  ...['createRedis', 'createClient', 'createGlideClient', 'createStore', 'createProxy'],
-  ...['SwitchmasterModule', 'InjectRedis', 'startCluster'],
+  'createResolver',
+  'createFailoverStream',
+  'createClientFactory',
+  'createRedis',
+  'createClient',
+  'createGlideClient',
+  'createStore',
+  'createProxy',
+  'SwitchmasterModule',
+  'InjectRedis',
+  'startCluster',
 ];

@@ -96,7 +96,10 @@ function helpOf(command: Command): string {
 
 const discard = { write: (): void => {} };
 const emptyContext: Context = {
-  ...{ stdin: Readable.from([]), stdout: discard, stderr: discard, env: {} },
+  stdin: Readable.from([]),
+  stdout: discard,
+  stderr: discard,
+  env: {},
   signal: new AbortController().signal,
   stdoutClosed: new AbortController().signal,
   ...initialState,

@@ -32,8 +32,14 @@ const margin = 20;
 
 const styles = [
   'text{font:14px ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",monospace;fill:#d7dae0;white-space:pre}',
-  ...['.bold{font-weight:bold}', '.dim{fill:#8b919d}', '.red{fill:#ff6b6b}', '.green{fill:#7bd88f}'],
-  ...['.yellow{fill:#f6c744}', '.blue{fill:#6cb6ff}', '.magenta{fill:#d2a8ff}', '.cyan{fill:#5ad4e6}'],
+  '.bold{font-weight:bold}',
+  '.dim{fill:#8b919d}',
+  '.red{fill:#ff6b6b}',
+  '.green{fill:#7bd88f}',
+  '.yellow{fill:#f6c744}',
+  '.blue{fill:#6cb6ff}',
+  '.magenta{fill:#d2a8ff}',
+  '.cyan{fill:#5ad4e6}',
 ].join('');
 
 /** The supported SGR (color and style) codes, and their class names. */

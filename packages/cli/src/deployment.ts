@@ -170,8 +170,12 @@ interface SentinelReport {
 }
 
 const emptyReport: SentinelReport = {
-  ...{ id: undefined, process: undefined, rejection: undefined },
-  ...{ masters: [], replicas: [], peers: [] },
+  id: undefined,
+  process: undefined,
+  rejection: undefined,
+  masters: [],
+  replicas: [],
+  peers: [],
 };
 
 /** The servers that a sentinel reports. Empty if it is unreachable or rejects the commands. */

@@ -111,15 +111,18 @@ function colorOf(severity: Severity, colors: Colors): (text: string) => string {
 }
 
 const noBorders = {
-  ...{
-    top: '',
-    'top-mid': '',
-    'top-left': '',
-    'top-right': '',
-    mid: '',
-    'mid-mid': '',
-    left: '',
-    'left-mid': '',
-  },
-  ...{ bottom: '', 'bottom-mid': '', 'bottom-left': '', 'bottom-right': '', right: '', 'right-mid': '' },
+  top: '',
+  'top-mid': '',
+  'top-left': '',
+  'top-right': '',
+  mid: '',
+  'mid-mid': '',
+  left: '',
+  'left-mid': '',
+  bottom: '',
+  'bottom-mid': '',
+  'bottom-left': '',
+  'bottom-right': '',
+  right: '',
+  'right-mid': '',
 };

@@ -20,7 +20,13 @@ export function reportJson(snapshot: Snapshot, findings: readonly Diagnosis[]): 
 
 function findingJson({ rule, severity, what, why, todo, about, question, commands = [] }: Diagnosis): object {
   return {
-    ...{ rule, severity, what, why, todo, about, ask: question },
+    rule,
+    severity,
+    what,
+    why,
+    todo,
+    about,
+    ask: question,
     commands: commands.map((command) => ({
       at: formatAddress(command.at),
       command: formatCommand(command),

@@ -97,8 +97,13 @@ async function runDrill(
   target.resolver.on('loss', (event) => (loss = event));
   try {
     const stats = await drill({
-      ...{ target, keys, log, client: connectedClient, fault: faults[fault] },
-      ...{ perSecond: rate, signal: context.signal },
+      target,
+      keys,
+      log,
+      client: connectedClient,
+      fault: faults[fault],
+      perSecond: rate,
+      signal: context.signal,
     });
     report = drillReport(fault, client, stats, loss);
   } finally {

@@ -40,7 +40,13 @@ export async function openTarget(
     const { name } = servers;
     const { connectionName, pauseMs = Math.min(maxPauseMs, Math.ceil(downAfterMs / 2)) } = options;
     return {
-      ...{ name, servers, resolver, master, connectionName, pauseMs, downAfterMs },
+      name,
+      servers,
+      resolver,
+      master,
+      connectionName,
+      pauseMs,
+      downAfterMs,
       [Symbol.asyncDispose]: close,
     };
   } catch (error) {

@@ -94,8 +94,15 @@ async function proxyOptions(options: Options): Promise<ProxyOptions> {
   const { listen, replicas, status, socketMode, lendCredentials, readReplicas } = options;
   const { maxClients, maxHeldBytes, waitMs } = options;
   return {
-    ...{ listen, replicas, status, socketMode, lendCredentials, readReplicas },
-    ...{ maxClients, maxHeldBytes, waitMs },
+    listen,
+    replicas,
+    status,
+    socketMode,
+    lendCredentials,
+    readReplicas,
+    maxClients,
+    maxHeldBytes,
+    waitMs,
     durable: durableOptions(options),
     tls: await readCertificate(options),
   };

@@ -120,7 +120,9 @@ function liveDisplay(stream: NodeJS.WriteStream, { colors }: Output): Display {
 export function showOnce(topology: TopologySnapshot, health: Health | undefined, output: Output): void {
   const { headline, snapshot } = health ?? {};
   output.json({
-    ...{ type: 'topology', at: clockMs(), topology },
+    type: 'topology',
+    at: clockMs(),
+    topology,
     ...(headline && {
       headline: headline.text,
       outage: headline.outage !== undefined,

@@ -103,7 +103,10 @@ export function parseSentinelState(replies: readonly Reply[], queriedAt: number,
   const number = (field: string): number => toNumber(row.get(field));
   const rows = toRows(replicas);
   return {
-    ...{ queriedAt, at, master: addressIn(row), configEpoch: number('config-epoch') },
+    queriedAt,
+    at,
+    master: addressIn(row),
+    configEpoch: number('config-epoch'),
     quorum: number('quorum'),
     known: number('num-other-sentinels') + 1,
     hasLink: !flags.has('disconnected'),

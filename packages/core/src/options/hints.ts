@@ -24,13 +24,14 @@ const hints: Readonly<Record<string, string>> = {
 };
 
 /** Client options that users pass here by mistake, because ioredis and node-redis take everything in one object. */
+// prettier-ignore
 export const clientOptionNames: ReadonlySet<string> = new Set([
-  ...['db', 'database', 'keyPrefix', 'role', 'preferredSlaves', 'connectionName', 'readOnly', 'lazyConnect'],
-  ...['retryStrategy', 'reconnectOnError', 'maxRetriesPerRequest', 'connectTimeout', 'commandTimeout'],
-  ...['enableReadyCheck', 'enableOfflineQueue', 'enableAutoPipelining', 'autoResendUnfulfilledCommands'],
-  ...['socket', 'commandOptions', 'RESP', 'disableOfflineQueue', 'pingInterval'],
-  ...['keepAlive', 'noDelay', 'autoResubscribe', 'showFriendlyErrorStack', 'modules', 'scripts'],
-  ...['databaseId', 'clientName', 'requestTimeout', 'readFrom', 'durable', 'readReplicas', 'repeat'],
+  'db', 'database', 'keyPrefix', 'role', 'preferredSlaves', 'connectionName', 'readOnly', 'lazyConnect',
+  'retryStrategy', 'reconnectOnError', 'maxRetriesPerRequest', 'connectTimeout', 'commandTimeout',
+  'enableReadyCheck', 'enableOfflineQueue', 'enableAutoPipelining', 'autoResendUnfulfilledCommands',
+  'socket', 'commandOptions', 'RESP', 'disableOfflineQueue', 'pingInterval',
+  'keepAlive', 'noDelay', 'autoResubscribe', 'showFriendlyErrorStack', 'modules', 'scripts',
+  'databaseId', 'clientName', 'requestTimeout', 'readFrom', 'durable', 'readReplicas', 'repeat',
 ]);
 
 /** The hint for an option that the resolver has under another name. */

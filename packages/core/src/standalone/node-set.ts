@@ -153,16 +153,27 @@ export class NodeSet {
   #view(error: SwitchmasterError | undefined): Observation {
     const [address = { host: 'localhost', port: 6379 }] = this.#options.addresses;
     const view: SentinelView = {
-      ...{ address, id: undefined, configured: true, state: 'connected', lastSeenAt: now() },
-      ...{ report: undefined, error },
+      address,
+      id: undefined,
+      configured: true,
+      state: 'connected',
+      lastSeenAt: now(),
+      report: undefined,
+      error,
     };
     return { type: 'sentinel', sentinel: reporter, view };
   }
 
   #report(reports: readonly NodeReport[], askedAt: number): Observation {
     const report = {
-      ...{ master: this.#master, configEpoch: this.#epoch, replicas: listReplicas(reports) },
-      ...{ leading: false, failover: undefined, undemoted: [], peers: [], tickMs: undefined },
+      master: this.#master,
+      configEpoch: this.#epoch,
+      replicas: listReplicas(reports),
+      leading: false,
+      failover: undefined,
+      undemoted: [],
+      peers: [],
+      tickMs: undefined,
     };
     return { type: 'report', sentinel: reporter, report, askedAt };
   }

@@ -50,9 +50,10 @@ interface Owner extends Partial<Pick<Client, 'status' | 'stream'>> {
 export const ping = '*1\r\n$4\r\nping\r\n';
 
 /** ioredis sends these by itself after each reconnect. */
+// prettier-ignore
 const setupCommands: ReadonlySet<string> = new Set([
-  ...['hello', 'auth', 'client', 'info', 'readonly', 'select'],
-  ...['subscribe', 'psubscribe', 'ssubscribe'],
+  'hello', 'auth', 'client', 'info', 'readonly', 'select',
+  'subscribe', 'psubscribe', 'ssubscribe',
 ]);
 
 /**

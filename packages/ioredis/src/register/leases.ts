@@ -41,7 +41,16 @@ function resolverRelevant(
   const { sentinelUsername, sentinelPassword, sentinelTLS, natMap, familyFallback } = all;
   const family = familyFallback?.['_initialFamily'] ?? all.family;
   return {
-    ...{ sentinels, name, username, password, tls, enableTLSForSentinelMode },
-    ...{ sentinelUsername, sentinelPassword, sentinelTLS, natMap, family },
+    sentinels,
+    name,
+    username,
+    password,
+    tls,
+    enableTLSForSentinelMode,
+    sentinelUsername,
+    sentinelPassword,
+    sentinelTLS,
+    natMap,
+    family,
   };
 }

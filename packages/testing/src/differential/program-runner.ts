@@ -114,7 +114,9 @@ export class ProgramRunner {
     if (comparisons.some((comparison, i) => comparison === 'wrong' && !followsUnknown(i)))
       return { at, expected, actual };
     const latest = (units?.(step) ?? []).map((unit, i) => ({
-      ...{ db, unit, isUnknown: comparisons[i] === 'unknown' },
+      db,
+      unit,
+      isUnknown: comparisons[i] === 'unknown',
       repliesMatch: comparisons[i] === 'wrong' ? () => repliesMatch(plain, unit, actual[i]) : undefined,
       isAborted: [expected[i], actual[i]].some((one) => isWatchAbort(one)),
     }));

@@ -159,7 +159,11 @@ function dial(options: RedisClientOptions): Promise<Socket> {
   // Verify only the CA and not the host name, because all servers of a cluster share one certificate.
   const socket = ca
     ? connectTls({
-        ...{ host, port, ca, cert, key },
+        host,
+        port,
+        ca,
+        cert,
+        key,
         rejectUnauthorized: !anyCertificate,
         checkServerIdentity: () => undefined,
       })
