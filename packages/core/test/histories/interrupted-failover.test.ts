@@ -157,6 +157,11 @@ cases('an unannounced promotion holds traffic', [
     actions: [...promotedChanges, '1600 hold leader-lost', '36000 move B→A undone'],
   },
   {
+    title: 'for as long if the sentinels are unreachable too',
+    history: [...unannounced, [5900, ...threeSentinels.map((one) => lost(one))], ...deadCandidate],
+    actions: [...held, '6900 minority', '36000 release confirmed'],
+  },
+  {
     title: 'for longer if a majority reports that candidate',
     history: [...unannounced, [5900, seenByLeader, reports('s2', B, 2)], ...deadCandidate],
     actions: held,
@@ -228,6 +233,12 @@ test.each<[string, History]>([
   expect(diagnose('mymaster', end).message).toMatch(
     /10\.0\.0\.2:6379 is unreachable.*SENTINEL RESET.* s1:26379/,
   );
+});
+
+test('that report names the candidate even if another cause has precedence', () => {
+  const { end } = runHistory([...unannounced, [6000, isDown(B)]]);
+  expect(end.hold?.kind).toBe('failover');
+  expect(diagnose('mymaster', end).message).toContain('10.0.0.2:6379 is unreachable');
 });
 
 test('a hold is not reported for the time in which the process was stalled', () => {

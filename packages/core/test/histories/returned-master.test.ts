@@ -167,6 +167,21 @@ cases('a master that returns from an outage', [
     actions: [start, '100 hold failover', '200 move A→B announcement'],
   },
   {
+    title: 'is not held for such a poll after an early move',
+    history: [
+      ...settled,
+      [100, stage('s1', 'selected', B)],
+      [150, stage('s1', 'waiting', B), isDown(B)],
+      [155, isMaster(B)],
+    ],
+    actions: [start, '100 hold failover', '155 move A→B promotion'],
+  },
+  {
+    title: 'is not held for such a poll after a manual switch',
+    history: [...settled, [100, isReplicaOf(A, B), isDown(B)], [105, isMaster(B)]],
+    actions: [start, '100 hold demoted', '105 move A→B demotion'],
+  },
+  {
     title: 'does not wait for the leader that has promoted it',
     history: [
       ...restarted,

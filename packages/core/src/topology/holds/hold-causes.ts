@@ -43,10 +43,12 @@ export function awaitsAnnouncement(topology: Topology, successor: ReportedMaster
   const failover = activeFailover(topology);
   if (failover?.promotedAt === undefined || isGone(topology, failover.candidate)) return false;
   // If the leader is lost, the other sentinels decide between two masters; see `expireFailover`.
-  const areBothUp = [topology.master, failover.candidate].every(
-    (node) => node && topology.roles.get(addressKey(node))?.kind === 'master',
+  const [isMasterUp, isCandidateUp] = [topology.master, failover.candidate].map(
+    (node) => node !== undefined && topology.roles.get(addressKey(node))?.kind === 'master',
   );
-  return !failover.leaderLost || areBothUp;
+  // Without any sentinel, an unreachable candidate may only be on the other side of a partition.
+  const mayTakeOver = isCandidateUp === true || reportedMasters(topology.sentinels).length === 0;
+  return !failover.leaderLost || (isMasterUp === true && mayTakeOver);
 }
 
 /** Whether a majority has replaced our master, so that writes to it would be lost. */

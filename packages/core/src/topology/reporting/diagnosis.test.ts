@@ -55,7 +55,15 @@ function topology({ sentinels, role, master, heldFor }: Known): Topology {
     sentinels: new Map(sentinels),
     master,
     roles: new Map(role && [[addressKey(A), { ...role, address: A, peer: undefined, at: 0, since: 0 }]]),
-    hold: heldFor && { kind: heldFor, id: heldFor, since: 0, until: 2000, heldSince: 0, reportAt: 2000 },
+    hold: heldFor && {
+      kind: heldFor,
+      id: heldFor,
+      since: 0,
+      until: 2000,
+      heldSince: 0,
+      followsFailover: false,
+      reportAt: 2000,
+    },
   };
 }
 

@@ -146,12 +146,13 @@ function withHold(topology: Topology, error: SwitchmasterError): SwitchmasterErr
 }
 
 function explainHold(topology: Topology, kind: HoldKind): string {
-  const { failover, provisional, master, roles, sentinels } = topology;
+  const { failover, provisional, master, roles, sentinels, holdCauses } = topology;
   const [promotion, candidate] = kind === 'overdue' ? [provisional, master] : [failover, failover?.candidate];
-  const leader = promotion && sentinels.get(promotion.leader);
+  const leader = promotion?.leaderLost === false && sentinels.get(promotion.leader);
   const isDown = candidate && roles.get(addressKey(candidate))?.kind === 'unreachable';
-  if ((kind !== 'promoted' && kind !== 'overdue') || !leader || !isDown) return holdExplanations[kind];
-  return `the promoted replica ${formatAddress(candidate)} is unreachable. It has ${candidateTimeoutMs / 1000} s to return. If it will not, run \`SENTINEL RESET\` with the master's name on sentinel ${formatAddress(leader.address)}, which leads the failover`;
+  const isPromoted = kind === 'overdue' || holdCauses.some((one) => one.kind === 'promoted');
+  if (!isPromoted || !leader || !isDown) return holdExplanations[kind];
+  return `the promoted replica ${formatAddress(candidate)} is unreachable. After ${candidateTimeoutMs / 1000} s, traffic returns to the old master, whose writes are lost if the replica then comes back. To abandon the replica and resume now, run \`SENTINEL RESET\` with the master's name on sentinel ${formatAddress(leader.address)}, which leads the failover`;
 }
 
 function list(addresses: readonly NodeAddress[]): string {

@@ -55,7 +55,15 @@ function sentinel(name: string, report?: Partial<Report & { askedAt: number }>):
 
 const at = (topology: Partial<Topology>): Topology => ({ ...emptyTopology(settings, 0), ...topology });
 const known = { master: A, verified: true, configEpoch: 1 };
-const hold = { kind: 'failover', id: 'x', since: 0, until: 2000, heldSince: 0, reportAt: 2000 } as const;
+const hold = {
+  kind: 'failover',
+  id: 'x',
+  since: 0,
+  until: 2000,
+  heldSince: 0,
+  followsFailover: false,
+  reportAt: 2000,
+} as const;
 const failover = {
   ...{
     leader: 's1',
