@@ -1,4 +1,5 @@
 import { subscribe } from 'node:diagnostics_channel';
+import { shared } from '../cross-copy.ts';
 import type { RestrictedEvent } from '../topology/reporting/events.ts';
 
 /** What the preload hooks of all adapters have in common. */
@@ -8,12 +9,11 @@ export interface PreloadSettings {
   readonly log: (line: string) => void;
 }
 
-/** Shared by the hooks of a process, because each sees the denied commands of all resolvers. */
-const logged = new Set<string>();
-
 /** Reads `SWITCHMASTER_REGISTER`: `off` disables a preload hook, and `quiet` its log lines. */
 export function preloadSettings(): PreloadSettings {
   const setting = process.env['SWITCHMASTER_REGISTER']?.trim().toLowerCase() ?? '';
+  // Shared by the hooks of a process, because each sees the denied commands of all resolvers.
+  const logged = shared('hook-log', () => new Set<string>());
   return {
     isEnabled: !['off', '0', 'false', 'no'].includes(setting),
     log(line) {

@@ -1,0 +1,12 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { preloadSettings } from './preload.ts';
+
+test('hooks from two copies of the package print a line once', async () => {
+  vi.resetModules();
+  const copy = await import('./preload.ts');
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  preloadSettings().log('denied');
+  copy.preloadSettings().log('denied');
+  expect(write.mock.calls).toEqual([['switchmaster: denied\n']]);
+});
