@@ -385,6 +385,12 @@ describe('invalid options fail the startup with an error that names them', () =>
     );
   });
 
+  test.each([undefined, { name: 'mymaster' }])('forRootAsync(%j) lacks a factory', (given) => {
+    expect(() => SwitchmasterModule.forRootAsync(given as never)).toThrow(
+      'forRootAsync() expects `useFactory`, `useClass` or `useExisting`',
+    );
+  });
+
   test('an invalid driver in forFeature()', async () => {
     const feature = SwitchmasterModule.forFeature({ blocking: 'ioredis' as never });
     await expect(start([SwitchmasterModule.forRoot(options({ client: false })), feature])).rejects.toThrow(

@@ -6,3 +6,9 @@ test('options in place of the resolver are an invalid option', () => {
     'createClientFactory() expects a resolver from createResolver(), got an object',
   );
 });
+
+test.each([undefined, null, {}])('the options %j lack `create`', (options) => {
+  expect(() => createClientFactory({ follow() {} } as never, options as never)).toThrow(
+    '`create`: expected a function, got undefined',
+  );
+});

@@ -2,7 +2,7 @@ import { keepProcessAlive } from '../clock.ts';
 import { allowsReads } from '../cross-copy.ts';
 import { SwitchmasterError, toSentence } from '../errors.ts';
 import type { Resolver } from '../resolver/resolver.ts';
-import { checkResolver } from '../validate.ts';
+import { checkResolver, invalid, kindOf } from '../validate.ts';
 import { throwIfAborted, untilAborted } from '../waiters.ts';
 import { CallQueue } from './call-queue.ts';
 import { ClientManager } from './client-manager.ts';
@@ -86,6 +86,8 @@ export function createClientFactory<Client>(
 }
 
 function settingsOf<Client>(options: ClientFactoryOptions<Client>): FactorySettings<Client> {
+  const create = (options as { readonly create?: unknown } | undefined)?.create;
+  if (typeof create !== 'function') throw invalid('create', 'a function', kindOf(create));
   // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option names.
   const { diagnose, mostPending, patienceMs } = options;
   return {

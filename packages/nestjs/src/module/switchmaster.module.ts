@@ -1,4 +1,5 @@
 import { Module, type ConfigurableModuleAsyncOptions, type DynamicModule } from '@nestjs/common';
+import { SwitchmasterError } from '@switchmaster/core';
 import type { ClientDriver } from '../client-driver.ts';
 import {
   checkClients,
@@ -68,7 +69,11 @@ export class SwitchmasterModule {
    * });
    */
   static forRootAsync(options: SwitchmasterModuleAsyncOptions): DynamicModule {
-    const { connectionName, isGlobal, ...rest } = options;
+    const { connectionName, isGlobal, ...rest } = { ...options };
+    if (!rest.useFactory && !rest.useClass && !rest.useExisting) {
+      const message = 'SwitchmasterModule.forRootAsync() expects `useFactory`, `useClass` or `useExisting`.';
+      throw new SwitchmasterError('INVALID_OPTION', message);
+    }
     const inner = SwitchmasterConnectionModule.forRootAsync({ ...rest, connectionName });
     return assemble(inner, { connectionName, isGlobal, hasClient: true });
   }
