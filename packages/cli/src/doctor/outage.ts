@@ -80,7 +80,21 @@ export function isFailingOver(snapshot: Snapshot): boolean {
 export function replicasAheadOfMaster(snapshot: Snapshot): NodeSnapshot[] {
   const master = masterOf(snapshot);
   return snapshot.nodes.filter(
-    ({ info, replicates }) => master && replicates && lossOnResync(master.info, info) !== 'none',
+    (node) =>
+      master &&
+      node.replicates &&
+      (lossOnResync(master.info, node.info) !== 'none' || restartedWithMoreKeys(node, master)),
+  );
+}
+
+/** A replica that has restarted too does not know when it lost its link. A promoted master has received replication data. */
+function restartedWithMoreKeys({ info }: NodeSnapshot, { info: master }: NodeSnapshot): boolean {
+  return (
+    info.get('master_link_down_since_seconds') === '-1' &&
+    master.get('total_net_repl_input_bytes') === '0' &&
+    countKeys(info) > countKeys(master) &&
+    (countKeys(master) === 0 || master.get('master_replid2') === info.get('master_replid')) &&
+    lossOnResync(master, new Map(info).set('master_link_down_since_seconds', 'Infinity')) === 'proven'
   );
 }
 

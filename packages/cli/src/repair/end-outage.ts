@@ -6,10 +6,16 @@ import { type Command, formatCommand, nodePassword } from '../doctor/advice.ts';
 import { collectSnapshot } from '../doctor/collect.ts';
 import { headlineOf } from '../doctor/headline.ts';
 import { sentinelNodePassword } from '../doctor/monitoring.ts';
-import { isFailingOver, masterState, replicasAheadOfMaster } from '../doctor/outage.ts';
+import {
+  hasUnrelatedData,
+  isFailingOver,
+  keyCount,
+  masterState,
+  replicasAheadOfMaster,
+} from '../doctor/outage.ts';
 import { replicaLink } from '../doctor/rules/replica-link.ts';
 import { type Diagnosis, runRules } from '../doctor/run-rules.ts';
-import { type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';
+import { masterOf, type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';
 import { overrideDownAfter, setDownAfter } from '../pause/down-after.ts';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
 
@@ -26,11 +32,31 @@ export function recoveryFor(snapshot: Snapshot): Recovery | undefined {
   return newMaster && commands && { snapshot, newMaster, commands, question };
 }
 
-/** The doctor's finding about a restarted master that is still loading, or may lack writes that a replica has. */
-export function restartFinding(snapshot: Snapshot): Diagnosis | undefined {
+/** A finding about a restarted master that is still loading, or may lack writes that another node has. */
+export function restartFinding(snapshot: Snapshot): Pick<Diagnosis, 'what' | 'todo'> | undefined {
   if (isFailingOver(snapshot)) return undefined;
   if (masterState(snapshot) === 'loading') return headlineOf(snapshot).outage;
-  return replicasAheadOfMaster(snapshot).length > 0 ? runRules(snapshot, [replicaLink])[0] : undefined;
+  return replicasAheadOfMaster(snapshot).length > 0
+    ? runRules(snapshot, [replicaLink])[0]
+    : secondMasterFinding(snapshot);
+}
+
+/** A master that has never received replication data was not promoted, so no failover explains the second one. */
+function secondMasterFinding(snapshot: Snapshot): Pick<Diagnosis, 'what' | 'todo'> | undefined {
+  const master = masterOf(snapshot);
+  if (master?.info.get('total_net_repl_input_bytes') !== '0') return undefined;
+  const second = snapshot.nodes.find(
+    (node) =>
+      node.role === 'master' &&
+      hasUnrelatedData(node, master) &&
+      (keyCount(node) ?? 0) > (keyCount(master) ?? 0),
+  );
+  return (
+    second && {
+      what: `The second master ${formatAddress(second.address)} has data that the master may lack.`,
+      todo: 'Run BGSAVE there and copy the file now, before the sentinels demote it. Then run "switchmaster doctor".',
+    }
+  );
 }
 
 export async function takeSnapshot(options: ConnectionOptions, signal: AbortSignal): Promise<Snapshot> {
@@ -49,19 +75,21 @@ export async function endOutage(
   confirmed: Recovery,
   signal: AbortSignal,
 ): Promise<string[]> {
-  const recheck = async (): Promise<Recovery> => {
+  const recheck = async (running?: Recovery): Promise<Recovery> => {
     const current = recoveryFor(await takeSnapshot(options, signal));
     // The commands that have already run may make a question obsolete, such as the one about `replica-priority 0`. So
     // only check that no new question has come up.
     const questions = current?.question?.split(/(?<=\?) /) ?? [];
     const isConfirmed = questions.every((question) => confirmed.question?.includes(question));
-    if (current && isConfirmed && sameAddress(current.newMaster, confirmed.newMaster)) return current;
+    const isSame = current && sameAddress(current.newMaster, confirmed.newMaster);
+    if (current && isSame && isConfirmed && (!running || isSameMethod(current, running))) return current;
     throw new Error('The deployment has changed, so nothing was promoted. Run "switchmaster doctor".');
   };
   const failures: string[] = [];
   let cleanup: readonly Command[] = [];
   try {
-    const { commands, snapshot } = await recheck();
+    const running = await recheck();
+    const { commands, snapshot } = running;
     const password = sentinelNodePassword(snapshot, options);
     if (password === undefined && commands.some(({ args }) => args.includes(nodePassword)))
       return [
@@ -69,7 +97,8 @@ export async function endOutage(
       ];
     cleanup = commands.filter(({ isCleanup }) => isCleanup);
     for (const command of commands.filter(({ isCleanup }) => !isCleanup)) {
-      if (command.afterMs !== undefined) await sleep(command.afterMs, undefined, { signal }).then(recheck);
+      if (command.afterMs !== undefined)
+        await sleep(command.afterMs, undefined, { signal }).then(() => recheck(running));
       const failure = await send(options, command, password);
       if (failure !== undefined) failures.push(failure);
       // Stop if a command on a node fails, because later commands depend on it. Continue if a command on a sentinel
@@ -85,6 +114,12 @@ export async function endOutage(
     if (failure !== undefined) failures.push(failure);
   }
   return failures;
+}
+
+/** If the doctor no longer advises `SENTINEL FAILOVER`, that command would promote another node. */
+export function isSameMethod(current: Recovery, running: Recovery): boolean {
+  const isForced = ({ commands }: Recovery): boolean => commands.some(({ args }) => args[1] === 'FAILOVER');
+  return isForced(current) === isForced(running);
 }
 
 /** Returns the failure, if any. */

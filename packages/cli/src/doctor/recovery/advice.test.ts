@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { unreachable } from '../../../test/broken-snapshots.ts';
 import { aNode, aSentinel, info, masterRow, replicaRow } from '../../../test/healthy-snapshot.ts';
+import { isSameMethod, recoveryFor } from '../../repair/end-outage.ts';
 import type { Row } from '../../replies.ts';
 import { renderAdvice } from '../advice.ts';
 import type { NodeSnapshot, Snapshot } from '../snapshot.ts';
@@ -142,6 +143,14 @@ describe('recoveryAdvice()', () => {
       /Have you backed up 10.0.0.3:6379/,
     ],
     [
+      'asks before a failover that may promote an empty node instead',
+      outage([
+        promoted('10.0.0.2', 'a', { db0: 'keys=9' }),
+        replica('10.0.0.3', { master_replid: 'a'.repeat(40) }),
+      ]),
+      /in case the sentinels promote an empty node \(10.0.0.3:6379\)/,
+    ],
+    [
       'does not ask if that node had every write',
       outage([promoted('10.0.0.2', 'a', { second_repl_offset: 901 }), withKeys]),
       /^Switch the sentinels[^?]*$/,
@@ -188,4 +197,14 @@ describe('recoveryAdvice()', () => {
   ])('%s', (_, snapshot, expected) => {
     expect(renderAdvice(recoveryAdvice(snapshot), snapshot, () => undefined).todo).toMatch(expected);
   });
+});
+
+it.each([
+  [0, true],
+  [9000, false],
+])('the target last replied to the sentinels %i ms ago: repair continues: %s', (ms, continues) => {
+  const nodes = [replica('10.0.0.2')];
+  const confirmed = recoveryFor(outage(nodes));
+  const current = recoveryFor(outage(nodes, {}, [replicaRow('10.0.0.2', { 'last-ok-ping-reply': ms })]));
+  expect(current && confirmed && isSameMethod(current, confirmed)).toBe(continues);
 });

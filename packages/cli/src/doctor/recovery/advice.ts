@@ -107,7 +107,15 @@ function promote(
   if (!commands && canForce && isReconnecting(snapshot, target)) return undefined;
   if (!commands) return manualFailover(snapshot, target, replicas);
   const retry = isFailingOver(snapshot) ? ' If the reply is INPROG, try again after 10 s.' : '';
-  return { text: `${note}${retry}`, commands, newMaster: target.address };
+  const question = emptyNodeQuestion(snapshot, target);
+  return { text: `${note}${retry}`, question, commands, newMaster: target.address };
+}
+
+/** A sentinel does not update the offset of a node that is a master, and skips the node during a write pause. */
+function emptyNodeQuestion(snapshot: Snapshot, target: NodeSnapshot): string | undefined {
+  const empty = addressesOf(replicasOf(snapshot).filter((node) => keyCount(node) === 0));
+  if (target.role !== 'master' || !keyCount(target) || empty.length === 0) return undefined;
+  return `Have you backed up ${formatAddress(target.address)}, in case the sentinels promote an empty node (${list(empty)}) instead?`;
 }
 
 function describeTarget({ address, role }: NodeSnapshot): string {

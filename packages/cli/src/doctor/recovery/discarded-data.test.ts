@@ -64,6 +64,18 @@ it('a replica that has synchronized is stopped too, and repair still fails', () 
   expect(finding?.todo).toContain('SHUTDOWN NOW at 10.0.0.1:6379 and 10.0.0.3:6379, and');
 });
 
+it.each<[string, boolean, Fields]>([
+  ['has fewer keys', true, {}],
+  ['is empty', true, { db0: 'keys=0', rdb_last_load_keys_loaded: 0, master_replid2: '00' }],
+  ['has as many keys', false, { db0: 'keys=100' }],
+  ['has a later snapshot', false, { second_repl_offset: 301 }],
+  ['was promoted', false, { total_net_repl_input_bytes: 100 }],
+])('the replicas have restarted too, and the master %s: repair fails: %s', (_, fails, fields) => {
+  const master = { uptime_in_seconds: 5, db0: 'keys=10', total_net_repl_input_bytes: 0, ...fields };
+  const todo = restartFinding(restarted(-1, master))?.todo ?? '';
+  expect(todo).toMatch(fails ? /100 keys from before its own restart/ : /^$/);
+});
+
 it('repair fails while a master loads its append-only file', () => {
   const snapshot = restarted(5, { loading: 1 }, { config: config({ appendonly: 'yes' }) });
   expect(restartFinding(snapshot)?.todo).toMatch(/^Wait about/);
@@ -111,4 +123,15 @@ it.each<[string, boolean, Fields]>([
   expect(adviceOf('wrong-master', listed(chained))?.includes(question)).toBe(mustAsk);
   expect(adviceOf('wrong-master', unlisted(chained))?.includes(question)).toBe(mustAsk);
   expect(adviceOf('stale-master', unlisted({ ...data, ...asMaster }))).toContain(question);
+});
+
+it.each<[string, boolean, Fields]>([
+  ['has fewer keys', true, {}],
+  ['has as many keys', false, { db0: 'keys=5' }],
+  ['was promoted', false, { total_net_repl_input_bytes: 100 }],
+])('there is a second master, and the master %s: repair fails at once: %s', (_, fails, fields) => {
+  const master = info('10.0.0.1', { db0: 'keys=1', total_net_repl_input_bytes: 0, ...fields });
+  const second = { ...asMaster, info: info('10.0.0.2', { db0: 'keys=5', master_replid: 'cc' }) };
+  const snapshot = healthySnapshot(nodes({ '10.0.0.1': { info: master }, '10.0.0.2': second }));
+  expect(restartFinding(snapshot) !== undefined).toBe(fails);
 });

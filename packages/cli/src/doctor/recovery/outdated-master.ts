@@ -29,13 +29,15 @@ export function outdatedMasterAdvice(snapshot: Snapshot): Advice | string {
 
 /** Has no commands, because either choice may delete writes. */
 function describeChoice(master: NodeSnapshot, replicas: readonly NodeSnapshot[]): string {
+  const age = (node: NodeSnapshot): string =>
+    linkDownMs(node) < 0 ? 'before its own restart' : `${duration(linkDownMs(node))} ago`;
   const contents = (node: NodeSnapshot): string =>
     `${formatAddress(node.address)} has ${count(keyCount(node) ?? 0, 'key')}`;
   const uptime = duration(1000 * Number(master.info.get('uptime_in_seconds')));
   return [
     'Back up the master and the replicas, then choose which data to keep.',
     `The master restarted ${uptime} ago: ${contents(master)}.`,
-    `${list(replicas.map((node) => `${contents(node)} from ${duration(linkDownMs(node))} ago`))}.`,
+    `${list(replicas.map((node) => `${contents(node)} from ${age(node)}`))}.`,
     'Either side may have writes that the other lacks, so run BGSAVE on each node and copy the file.',
     "To keep the master's data, let the replicas synchronize. If they do not, check their logs and masterauth.",
   ].join(' ');
