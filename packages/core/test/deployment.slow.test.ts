@@ -158,10 +158,13 @@ it('with all sentinels down, a broken connection reconnects to the master', asyn
   await eventually(() => expect(resolver.topology.minority).toBe(true));
   expect(await sendCommand(socket, 'PING')).toBe('+PONG');
   const closed = once(socket, 'close');
-  await cluster.restart(master);
+  await cluster.kill(master);
   await closed;
-  expect(await write(resolver, 'after')).toBe(master.address);
+  await eventually(() => expect(resolver.topology.verified).toBe(false));
   expect(calls).toEqual([]);
+  await cluster.restart(master);
+  expect(await write(resolver, 'after')).toBe(master.address);
+  expect(calls).toEqual(['hold failover', 'release deadline']);
 });
 
 it('a client on the minority side of a partition can hold, and then moves to the new master', async (context) => {

@@ -476,7 +476,7 @@ describe('a disconnected sentinel', () => {
 });
 
 describe('when all sentinels are down', () => {
-  it('traffic continues, and a restarted master is used once it confirms its role', async () => {
+  it('traffic continues, and a restarted master is used after hold.timeoutMs', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
     const { calls, events } = new Recorder(resolver);
@@ -498,7 +498,7 @@ describe('when all sentinels are down', () => {
     expect(fakes.master.received.slice(queried).map(({ text }) => text)).toContain('ROLE');
     expect(socket.remotePort).toBe(fakes.master.port);
     socket.destroy();
-    expect(calls).toEqual([]);
+    expect(calls).toEqual(['hold failover', 'release deadline']);
   });
 
   it('a master that restarts as a replica is not returned', async () => {
