@@ -236,6 +236,7 @@ describe.each([undefined, 'app'])('the layout of @keyv/redis 6 with the namespac
 
 describe('the namespace', () => {
   it('reverts to the option when it is set to undefined, as Nest does', async () => {
+    expectWarnings(/replaced the store's namespace 'other' with 'app'/);
     const store = autoDisconnect(new SwitchmasterStore({ client: redis, namespace: 'app' }));
     const keyv = new Keyv({ store, namespace: 'other' });
     expect([store.namespace, keyv.namespace]).toEqual(['other', 'other']);

@@ -1,6 +1,6 @@
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import * as redis from 'redis';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { SentinelClient } from '../src/index.ts';
 import { libraries, type Client } from './harness.ts';
 import { creators, extensions, type Create, type Sentinel } from './sentinels.ts';
@@ -54,6 +54,7 @@ const programs: readonly Program[] = [
   {
     title: 'use() resets a connection for the next user, and passes errors on',
     async run(sentinel) {
+      using warn = vi.spyOn(console, 'warn').mockReturnValue();
       const failed = await sentinel
         .use(async (lease) => {
           await lease.watch('key');
@@ -61,7 +62,9 @@ const programs: readonly Program[] = [
         })
         .catch(String);
       await master.command('SET', 'key', 'changed');
-      return [failed, await sentinel.use((lease) => lease.multi().get('key').exec())];
+      const next = await sentinel.use((lease) => lease.multi().get('key').exec());
+      expect(warn).toHaveBeenCalledWith('Returning a client with active WATCH');
+      return [failed, next];
     },
   },
   {
