@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { createResolver, type Resolver } from '@switchmaster/core';
 import { isFullRun } from '@switchmaster/test-support/test-level';
+import { allowWarning } from '@switchmaster/test-support/warnings';
 import {
   eventually,
   expectNoLeaks,
@@ -218,6 +219,7 @@ it.each(defaultClients)('with %s, disconnect() leaks no handles', async (_, open
 
 describe('memory', () => {
   it('serves stale values while Redis is down, but not deleted ones', async () => {
+    allowWarning(/before Redis accepted all invalidations/);
     const [cluster, resolver] = await clusterAndResolver();
     const keyv = await openStore({ resolver, memory: { ttlMs: 1 } });
     await keyv.set('a', 1);

@@ -1,4 +1,5 @@
 import { createResolver, type Resolver } from '@switchmaster/core';
+import { allowWarning } from '@switchmaster/test-support/warnings';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import keyvTestSuite, { keyvIteratorTests } from '@keyv/test-suite';
 import { Keyv } from 'keyv';
@@ -29,6 +30,9 @@ afterAll(async () => {
   await resolver.close();
   await cluster.stop();
 });
+
+// The suite shares a store between namespaces, and disconnects none of its stores.
+vitest.beforeEach(() => allowWarning(/namespace 'keyv1' with 'keyv2'|500 cache stores/));
 
 // These tests must read an entry within its TTL of one or three seconds, which a stalled process or server cannot promise.
 // They check Keyv's own expiry, so stop its clock, and let Redis keep the entry longer.
