@@ -89,6 +89,46 @@ cases('a master that a majority has replaced', [
   },
 ]);
 
+/** The sentinels have lost their state, and name B. */
+const recreated = (configEpoch: number): History => [
+  ...settled,
+  [100, ...threeSentinels.map((one) => reports(one, B, configEpoch))],
+];
+
+cases('a replica that the sentinels name as the master', [
+  {
+    title: 'does not replace its own master with a lower config epoch',
+    history: [...recreated(0), [110, isReplicaOf(B, A)], [9000, tick]],
+    actions: [start],
+  },
+  {
+    title: 'does not replace its own master with the same config epoch',
+    history: [...recreated(1), [110, isReplicaOf(B, A)], [9000, tick]],
+    actions: [start],
+  },
+  {
+    title: 'replaces its own master with a higher config epoch, even with `hold: false`',
+    settings: { holdTimeoutMs: undefined },
+    history: [...recreated(2), [110, isReplicaOf(B, A)], [9000, tick]],
+    actions: [start, '110 hold announced'],
+  },
+  {
+    title: 'replaces the master if it replicates another node',
+    history: [...recreated(0), [110, isReplicaOf(B, C)], [9000, tick]],
+    actions: [start, '110 hold announced'],
+  },
+  {
+    title: 'causes a hold only while it is unreachable',
+    history: [...recreated(0), [110, isDown(B)], [9000, isReplicaOf(B, A)]],
+    actions: [start, '110 hold announced', '9000 release confirmed'],
+  },
+  {
+    title: 'gets the traffic once it is promoted',
+    history: [...recreated(0), [110, isReplicaOf(B, A)], [9000, isMaster(B)]],
+    actions: [start, '9000 move A→B announcement'],
+  },
+]);
+
 test('the diagnosis is the error of the new master', () => {
   const error = new SwitchmasterError('AUTH_REFUSED', 'WRONGPASS');
   const { end } = runHistory([

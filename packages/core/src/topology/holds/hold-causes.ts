@@ -53,7 +53,7 @@ export function awaitsAnnouncement(topology: Topology, successor: ReportedMaster
 
 /** Whether a majority has replaced our master, so that writes to it would be lost. */
 export function isReplaced(topology: Topology, successor: ReportedMaster | undefined): boolean {
-  if (topology.settings.standalone) return false;
+  if (topology.settings.standalone || (successor && isOwnReplica(topology, successor))) return false;
   // Only a sentinel that names the master again ends this. One that is lost, or no longer monitors the name, does not.
   const wasReplaced = topology.holdCauses.some(({ kind }) => kind === 'replaced');
   if (wasReplaced && reportsOfMaster(topology).length === 0) return true;
@@ -69,6 +69,13 @@ export function isReplaced(topology: Topology, successor: ReportedMaster | undef
   // trip.
   const role = topology.roles.get(addressKey(successor.address));
   return (role !== undefined && role.kind !== 'master') || topology.hold !== undefined;
+}
+
+/** Sentinels that have lost their state can name a replica of our master. Only a higher config epoch shows a failover. */
+function isOwnReplica(topology: Topology, { address, configEpoch }: ReportedMaster): boolean {
+  if (configEpoch > topology.configEpoch) return false;
+  const role = topology.roles.get(addressKey(address));
+  return role?.kind === 'replica' && role.of !== undefined && isMaster(topology, role.of);
 }
 
 /**
