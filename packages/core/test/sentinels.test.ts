@@ -1,3 +1,4 @@
+import { connect } from 'node:net';
 import { eventually, startFakeSentinel, type FakeSentinel } from '@switchmaster/testing';
 import { describe, expect, it, vi } from 'vitest';
 import type * as Clock from '../src/clock.ts';
@@ -19,6 +20,7 @@ import {
   fastResolver,
   Recorder,
   startFakes,
+  startServer,
   within,
 } from './support.ts';
 
@@ -437,6 +439,38 @@ describe('a disconnected sentinel', () => {
     await eventually(() =>
       expect(states(resolver)).toContain(`${loopback}:${hung.port} configured connected`),
     );
+  });
+
+  it('is no minority if it hangs behind an address that then leads to another sentinel', async () => {
+    await using fakes = await startFakes();
+    const [hung, next] = [at(fakes.sentinels, 0), at(fakes.sentinels, 1)];
+    let target = hung;
+    await using service = await startServer((client) => {
+      const sentinel = connect(target.port, target.host).on('error', () => {});
+      client.on('close', () => sentinel.destroy());
+      client.pipe(sentinel.on('close', () => client.destroy())).pipe(client);
+    });
+    await using resolver = fastResolver({
+      sentinels: [addressOnly(service)],
+      onMinority: 'hold',
+      ...fastTimeouts,
+      // The hung sentinel's grace period must be over when the address is dialed again.
+      backoff: { initialMs: 400, maxMs: 400 },
+    });
+    await waitForNextReplies(fakes.sentinels);
+    const { calls, events } = new Recorder(resolver);
+
+    target = next;
+    hung.hang();
+
+    await eventually(() =>
+      expect(events.sentinel).toContainEqual(
+        expect.objectContaining({ address: addressOnly(next), state: 'forgotten' }),
+      ),
+    );
+    await waitForNextReplies([next]);
+    expect(events.minority).toEqual([]);
+    expect(calls).toEqual([]);
   });
 
   it('on RESP2 counts as lost if either of its two connections closes', async () => {

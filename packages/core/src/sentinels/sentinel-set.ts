@@ -171,6 +171,8 @@ export class SentinelLinks implements SentinelSet {
         dropped.address,
       ]);
     }
+    // Report the new connection first, or the sentinel would be missing from the voters for a moment.
+    if (kept === entry) this.#broadcast(viewOf(entry));
     this.#forget(dropped);
     if (kept === entry) this.#onConnected(entry, entry.id);
   }
