@@ -51,6 +51,15 @@ test('after the release, no page for users depends on the removed instructions',
   expect(leftovers).toEqual([]);
 });
 
+test('after the release, no page says that the packages are not on npm', () => {
+  const pages = documentFiles().filter((path) => !path.includes('/released/'));
+  expect(pages).toContainEqual(expect.stringMatching(/CONTRIBUTING\.md$/));
+  const outdated = pages.filter((path) =>
+    /on npm yet|unpublished -->/.test(withInstallLines(readFileSync(path, 'utf8'), published)),
+  );
+  expect(outdated).toEqual([]);
+});
+
 test('the install commands in the docs are up to date (run `pnpm install-lines`)', () => {
   const isCurrent = (page: string): boolean => withInstallLines(page, currentRelease()) === page;
   expect(documentFiles().filter((path) => !isCurrent(readFileSync(path, 'utf8')))).toEqual([]);
