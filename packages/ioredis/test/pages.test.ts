@@ -82,6 +82,40 @@ test('the rate limiter of clients.md limits requests, and lets them pass in a ha
   expect(await isAllowed('ada')).toBe(true);
 });
 
+test('the lock of durable.md waits for the replicas, and keeps its owner when the master crashes', async () => {
+  await using own = await startCluster({ replicas: 2, sentinels: 1 });
+  const [example] = parseExamples(await read('durable')) as [Example];
+  const { exports } = await runExample(example, {
+    from: import.meta.url,
+    sentinels: own.sentinels,
+    without: 'await redis.quit();',
+    append: "redis.on('error', () => {}); export { redis, withLock };",
+  });
+  const { redis, withLock } = exports as {
+    redis: Redis;
+    withLock: (key: string, work: () => Promise<string>) => Promise<string>;
+  };
+  onTestFinished(() => redis.disconnect());
+  const [master, replicas] = [await own.master(), await own.replicas()];
+  const compete = (): Promise<string> => withLock('lock', async () => 'acquired');
+  const crashAndCompete = vi.fn<typeof compete>(async () => {
+    await own.kill(master);
+    await own.masterAfter(master);
+    return await compete();
+  });
+
+  await Promise.all(replicas.map((replica) => own.freeze(replica)));
+  const result = withLock('lock', crashAndCompete);
+  await eventually(async () =>
+    expect(await master.command('INFO', 'clients')).toContain('blocked_clients:1'),
+  );
+  expect(crashAndCompete).not.toHaveBeenCalled();
+  await Promise.all(replicas.map((replica) => own.thaw(replica)));
+
+  expect(await result).toBe('busy');
+  expect(await compete()).toBe('acquired');
+});
+
 test("the example of the proxy's README runs, on a free port", async () => {
   const page = (await read('../packages/proxy/README')).replace('listen: 6379', 'listen: 0');
   expect(await missingOutput(page, cluster.sentinels)).toEqual([]);

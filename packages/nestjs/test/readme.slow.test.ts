@@ -1,4 +1,4 @@
-import type { EventEmitter } from 'node:events';
+import { once, type EventEmitter } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { getQueueToken } from '@nestjs/bullmq';
@@ -15,6 +15,7 @@ import type { ClientProxy } from '@nestjs/microservices';
 import { HealthCheckService } from '@nestjs/terminus';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { WebSocketGateway, WebSocketServer } from '@nestjs/websockets';
+import { withSentinels } from '@switchmaster/test-support/examples';
 import {
   parseExamples,
   runExample,
@@ -22,9 +23,9 @@ import {
   type ExampleResult,
 } from '@switchmaster/test-support/readme';
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
-import type { Queue } from 'bullmq';
+import type { Job, Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
-import { firstValueFrom, timeout } from 'rxjs';
+import { firstValueFrom, timeout, TimeoutError } from 'rxjs';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { getRedisToken } from '../src/index.ts';
 import { sentinelTransport } from '../src/microservices/index.ts';
@@ -46,6 +47,10 @@ const rootModule = 'export class AppModule';
 interface Cache {
   get(key: string): Promise<unknown>;
   set(key: string, value: unknown): Promise<unknown>;
+}
+
+interface Producer {
+  send(to: string): Promise<Job>;
 }
 
 let cluster: Cluster;
@@ -184,14 +189,50 @@ test('clients of one connection share its data', async () => {
 });
 
 test('the queue processes a job', async () => {
-  await using running = await start([
-    await moduleOf(rootModule),
-    await moduleOf('BullModule', 'QueueModule'),
-  ]);
-  const job = await running.app
-    .get<Queue>(getQueueToken('letters'), inAnyModule)
-    .add('letter', { to: 'Ada' });
+  const { exports } = await run('BullModule', 'export { Letters, QueueModule };');
+  const { Letters, QueueModule } = exports as { Letters: Type<Producer>; QueueModule: Type };
+  await using running = await start([await moduleOf(rootModule), QueueModule], {
+    providers: [{ provide: 'producer', useExisting: Letters }],
+  });
+  const job = await running.app.get<Producer>('producer').send('Ada');
   await eventually(async () => expect(await job.getState()).toBe('completed'));
+});
+
+test('after a crash, the producer times out, prints nothing, and adds its job later', async () => {
+  const printed = vi.spyOn(console, 'error').mockReturnValue();
+  await using own = await startCluster({ replicas: 0, sentinels: 1 });
+  const root = await run(rootModule, 'export { AppModule };', (code) => withSentinels(code, own.sentinels));
+  const { exports } = await run('BullModule', 'export { Letters, QueueModule };', (code) =>
+    code.replace('15_000', '300'),
+  );
+  const { Letters, QueueModule } = exports as { Letters: Type<Producer>; QueueModule: Type };
+  await using running = await start([root.exports['AppModule'] as Type, QueueModule]);
+  const queue = running.app.get<Queue>(getQueueToken('letters'), inAnyModule);
+  await queue.waitUntilReady();
+  const client = running.app.get<Redis>(getRedisToken({ client: 'bullmq' }), inAnyModule);
+  const failed = once(client, 'error');
+  const master = await own.master();
+
+  await own.kill(master);
+  await expect(running.app.get(Letters).send('Ada')).rejects.toThrow(TimeoutError);
+  await failed;
+  await own.restart(master);
+
+  await eventually(async () => expect(await queue.getCompletedCount()).toBe(1));
+  expect(printed).not.toHaveBeenCalled();
+});
+
+test('the metrics name the master', async () => {
+  const { exports } = await run('registerMetrics', 'export { MetricsModule, register };');
+  const { MetricsModule, register } = exports as { MetricsModule: Type; register: { clear(): void } };
+  onTestFinished(() => register.clear());
+  const app = await listen({ imports: [await moduleOf(rootModule), MetricsModule] });
+  const response = await fetch(`${await app.getUrl()}/metrics`);
+  const { address } = await cluster.master('mymaster');
+  expect(response.headers.get('content-type')).toContain('text/plain');
+  expect(await response.text()).toContain(
+    `switchmaster_master{master_name="mymaster",master_address="${address}"} 1`,
+  );
 });
 
 test('the health check reports up', async () => {
