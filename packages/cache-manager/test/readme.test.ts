@@ -15,6 +15,8 @@ type Middleware = (request: IncomingMessage, response: ServerResponse, next: () 
 describe('README examples', () => {
   let cluster: Cluster;
   beforeAll(async () => {
+    // The store loads its adapter on demand, and compiling those sources can outlast the timeout of the first read.
+    await import('@switchmaster/node-redis');
     cluster = await startCluster({ replicas: 0, sentinels: 1 });
   });
   afterAll(() => cluster.stop());
