@@ -6,36 +6,52 @@ import { cli, flagsOf, pollOften } from './switchover-support.ts';
 
 assertNoLeaks();
 
-async function start(): Promise<Cluster> {
-  const cluster = await startCluster({ downAfterMs: 5000, failoverTimeoutMs: 10_000 });
+async function start(downAfterMs = 5000): Promise<Cluster> {
+  const cluster = await startCluster({ downAfterMs, failoverTimeoutMs: 10_000 });
   await pollOften(cluster);
   await (await cluster.settled()).command('SET', 'key', 'value');
   return cluster;
 }
 
-/** Runs a switchover that must fail, because `fault` hits the new master after `step`. Returns its output. */
-async function failAfter(
+/** Runs a switchover in which `fault` hits the new master after `step`. */
+async function switchOver(
   cluster: Cluster,
   step: string,
   fault: (promoted: ClusterNode) => Promise<void>,
-): Promise<string> {
+): ReturnType<typeof cli> {
   let injected: Promise<void> | undefined;
   const onOutput = (text: string): void => {
     const promoted = cluster.nodes.find(({ address }) => text.includes(`${address} is now a master`));
     if (promoted && text.includes(`✓ ${step}`)) injected ??= fault(promoted);
   };
-  const { exitCode, stdout } = await cli(['switchover', '--yes', ...flagsOf(cluster)], { onOutput });
+  const result = await cli(['switchover', '--yes', ...flagsOf(cluster)], { onOutput });
   await injected;
+  return result;
+}
+
+/** Returns the output of a switchover that must fail. */
+async function failAfter(...args: Parameters<typeof switchOver>): Promise<string> {
+  const { exitCode, stdout } = await switchOver(...args);
   expect(stdout).not.toMatch(/No acknowledged write was lost|may still be a master/);
   expect(exitCode).toBe(1);
   return stdout;
 }
 
+test.concurrent('a switchover waits for a new master that is busy', async () => {
+  await using cluster = await start(30_000);
+  const { exitCode, stdout } = await switchOver(cluster, 'announce', async (node) => {
+    await node.command('CLIENT', 'PAUSE', 5000, 'ALL');
+  });
+  expect(stdout).toContain('No acknowledged write was lost');
+  expect(exitCode).toBe(0);
+});
+
 describe.concurrent('a switchover fails if the new master', () => {
   test('restarts before the demotion, and its advice keeps the data', async () => {
     await using cluster = await start();
     const output = await failAfter(cluster, 'announce', (node) => cluster.restart(node));
-    expect(output).toMatch(/✗ demote[^]*has restarted/);
+    expect(output).toMatch(/✗ demote[^]*has restarted, and may/);
+    expect(output).toMatch(/discard every write since the promotion, so use them only if \S+ has restarted/);
     const [first = '', later = ''] = output.slice(output.indexOf('Unfinished:')).split('When its INFO');
     await runPrintedCommands(cluster, first);
     const promoted = cluster.nodes.find(({ address }) => later.includes(address));
@@ -50,7 +66,10 @@ describe.concurrent('a switchover fails if the new master', () => {
   test('is down at the demotion, and disconnects the clients of the old one', async () => {
     await using cluster = await start();
     using client = await (await cluster.master()).client();
-    expect(await failAfter(cluster, 'announce', (node) => cluster.kill(node))).toMatch(/✗ demote.*timed out/);
+    const output = await failAfter(cluster, 'announce', (node) => cluster.kill(node));
+    expect(output).toMatch(/✗ demote.*timed out/);
+    // The wait has used five of the 20 seconds.
+    expect(Number(/in about (\d+) s/.exec(output)?.[1])).toBeLessThanOrEqual(15);
     await expect(client.command('PING')).rejects.toThrow(/closed/);
   });
 

@@ -34,7 +34,11 @@ export async function rewriteConfig(connection: ReconnectingConnection): Promise
  * last write, which is in doubt if the master closes the connection first.
  */
 const clientsLeaveMs = 300;
-const runIdTimeoutMs = 2000;
+
+/** The new master may only be busy. But a wait beyond `down-after-milliseconds` would delay the failover of a dead one. */
+function runIdTimeoutMs({ plan }: SwitchoverContext): number {
+  return Math.min(10_000, Math.max(2000, plan.downAfterMs));
+}
 
 export async function demote(context: SwitchoverContext): Promise<string> {
   const { master, candidate, progress } = context;
@@ -53,7 +57,7 @@ export async function demote(context: SwitchoverContext): Promise<string> {
 /** A demoted master copies whatever the new one has. One that does not respond may be about to restart empty. */
 async function checkNewMaster(context: SwitchoverContext): Promise<void> {
   const { master, candidate, progress } = context;
-  const deadline = performance.now() + runIdTimeoutMs;
+  const deadline = performance.now() + runIdTimeoutMs(context);
   try {
     await pollUntil(() => assertNoRestart(context), { deadline, intervalMs: 20, what: candidate.label });
   } catch (error) {

@@ -5,6 +5,9 @@ import { parseInfo } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
 import { FatalError } from './poll.ts';
 
+/** Roughly how long after the promotion the sentinels leave the paused old master as it is. */
+const sentinelsDemoteMs = 20_000;
+
 /** Returns `undefined` if the user may not run `INFO`. */
 export async function queryRunId(node: ReconnectingConnection): Promise<string | undefined> {
   const reply = await node.request('INFO', 'server').catch((error: unknown) => {
@@ -24,7 +27,9 @@ export async function assertNoRestart({ candidate, progress }: SwitchoverContext
  * Copies the data to the new master, because another failover could promote a replica that has lost it too. The longer
  * write pause blocks the sentinels' `REPLICAOF`: see `demotesAfterPause()`.
  */
-export function recoveryHint({ master, candidate }: SwitchoverContext): string {
+export function recoveryHint({ master, candidate, progress }: SwitchoverContext): string {
   const [from, to] = [master.label, candidate.label];
-  return `${from} has every write from before the switchover, until the sentinels demote it in about 20 s. If ${to} is down, keep it stopped, and run "switchmaster doctor". Otherwise, to replace its data with that of ${from}, run CLIENT PAUSE 3600000 WRITE at ${from}, then REPLICAOF ${quote(master.address.host, 'redis-cli')} ${master.address.port} at ${to}. When its INFO shows master_link_status:up, run REPLICAOF NO ONE at ${to}, then "switchmaster repair". If that takes more than 10 s, prevent a failover meanwhile with "switchmaster pause --for 1h".`;
+  const elapsedMs = performance.now() - (progress.promotedAt ?? 0);
+  const seconds = Math.max(0, Math.round((sentinelsDemoteMs - elapsedMs) / 1000));
+  return `${from} has every write from before the switchover, until the sentinels demote it in about ${seconds} s. If ${to} is down, keep it stopped, and run "switchmaster doctor". If it was only busy or unreachable, run "switchmaster repair" when it responds. The following commands discard every write since the promotion, so use them only if ${to} has restarted (see uptime_in_seconds in its INFO). To replace its data with that of ${from}, run CLIENT PAUSE 3600000 WRITE at ${from}, then REPLICAOF ${quote(master.address.host, 'redis-cli')} ${master.address.port} at ${to}. When its INFO shows master_link_status:up, run REPLICAOF NO ONE at ${to}, then "switchmaster repair". If that takes more than 10 s, prevent a failover meanwhile with "switchmaster pause --for 1h".`;
 }
