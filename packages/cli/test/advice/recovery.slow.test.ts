@@ -40,7 +40,8 @@ async function run(cluster: Cluster, command: string): Promise<string> {
 
 /** Follows the advice once. Returns the output of what was run. */
 async function follow(cluster: Cluster, scenario: Scenario, outage: Diagnosis): Promise<string[]> {
-  const [, master] = /If the master (\S+) has an append-only file, start it/.exec(outage.todo) ?? [];
+  const [, master] =
+    /If the master (\S+) has an append-only file with all its data, start it/.exec(outage.todo) ?? [];
   if (master !== undefined && scenario.masterHasAof) return await cluster.restart(master).then(() => []);
   const [, replicas] = /"switchmaster pause".* start the replicas? (.*?)\. Then/.exec(outage.todo) ?? [];
   if (replicas !== undefined) {

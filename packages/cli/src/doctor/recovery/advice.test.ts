@@ -112,7 +112,7 @@ describe('recoveryAdvice()', () => {
     [
       'starts the master first if no node responds',
       outage([dead('10.0.0.2')]),
-      /If the master 10.0.0.1:6379 has an append-only file, start it\. If not, keep it stopped.* start the replica 10.0.0.2:6379/,
+      /If the master 10.0.0.1:6379 has an append-only file with all its data, start it\. If .*has lost data.*, keep it stopped.* start the replica 10.0.0.2:6379/,
     ],
     [
       'compares sizes if a restart lost an offset',

@@ -194,7 +194,7 @@ function startOrder(snapshot: Snapshot, nodes: readonly NodeSnapshot[]): string 
   const replicas = nodes.filter((node) => node !== masterOf(snapshot) && isUnresponsive(node));
   const steps = [
     master &&
-      `If the master ${formatAddress(master.address)} has an append-only file, start it. If not, keep it stopped: its replicas would replace their data with its own.`,
+      `If the master ${formatAddress(master.address)} has an append-only file with all its data, start it. If it has no such file, has lost data, or was shut down to protect a replica, keep it stopped: its replicas would replace their data with its own.`,
     replicas.length > 0 &&
       `${master ? 'In that case, run' : 'Run'} "switchmaster pause", so that the sentinels do not promote too early, and start the ${plural(replicas, 'replica', 'replicas')} ${list(addressesOf(replicas))}.`,
     'Then run the doctor again.',

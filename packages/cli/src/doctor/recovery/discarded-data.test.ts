@@ -58,10 +58,22 @@ it.each([
   expect(advice).toContain(`run ${command} at 10.0.0.1:6379, and`);
 });
 
+const online = new Map(Object.entries({ ip: '10.0.0.3', port: '6379', state: 'online', lag: '0' }));
+
 it('a replica that has synchronized is stopped too, and repair still fails', () => {
-  const online = new Map(Object.entries({ ip: '10.0.0.3', port: '6379', state: 'online', lag: '0' }));
   const finding = restartFinding(restarted(5, {}, { replicas: [online] }));
   expect(finding?.todo).toContain('SHUTDOWN NOW at 10.0.0.1:6379 and 10.0.0.3:6379, and');
+});
+
+it('no failover is offered once another replica has copied the master', () => {
+  expect(adviceOf('replica-link', restarted(5, {}))).toContain('SENTINEL FAILOVER');
+  expect(adviceOf('replica-link', restarted(5, {}, { replicas: [online] }))).not.toContain('FAILOVER');
+});
+
+it('a master whose data is discarded stays stopped', () => {
+  expect(adviceOf('replica-link', restarted(5, {}))).toMatch(
+    /Keep the master stopped.*even if it has an append-only/,
+  );
 });
 
 it.each<[string, boolean, Fields]>([

@@ -45,12 +45,15 @@ function describeChoice(master: NodeSnapshot, replicas: readonly NodeSnapshot[])
 
 /** How to keep `replica` from copying the master. Replicas that have copied it stop too, so that none is promoted. */
 export function howToKeep(snapshot: Snapshot, replica: NodeSnapshot): string {
+  const copies = snapshot.nodes.filter((node) => node !== replica && isConnected(snapshot, node));
   const shutdown = snapshot.nodes
-    .filter((node) => node === masterOf(snapshot) || (node !== replica && isConnected(snapshot, node)))
+    .filter((node) => node === masterOf(snapshot) || copies.includes(node))
     .flatMap((node) => runAt([node], waitsForReplicas(node) ? ['SHUTDOWN', 'NOW'] : ['SHUTDOWN']));
-  const failover = forcedFailover(snapshot, replica);
+  // A replica that has copied the master can overtake this one's offset, and would then be promoted instead.
+  const failover = copies.length > 0 ? undefined : forcedFailover(snapshot, replica);
   return [
     `To keep the data of ${formatAddress(replica.address)} and discard the master's, run ${formatSteps(shutdown)}, and run the doctor again.`,
+    'Keep the master stopped until a replica is promoted, even if it has an append-only file.',
     'Do not use SIGTERM or "systemctl stop": since Redis 7, the master then synchronizes its replicas first.',
     'If a supervisor such as systemd or Kubernetes would restart the master,',
     failover ? `leave it running, and run ${formatSteps(failover)}.` : 'turn that off first.',
