@@ -114,14 +114,14 @@ describe('proxy', () => {
     let lost: Promise<void> | undefined;
     const onOutput = (text: string): void => {
       if (text.includes('switch ')) lost ??= loseWrite();
-      if (text.includes('lost so far')) stop.abort();
+      if (text.includes('bytes so far')) stop.abort();
     };
     const { stdout } = await cli(['proxy', '--listen', '0', ...flagsOf(own)], {
       signal: stop.signal,
       onOutput,
     });
     await lost;
-    expect(stdout).toMatch(/lost so far: \d+ bytes of writes/);
+    expect(stdout).toMatch(/may have been lost: .* has \d+ bytes so far that the new master lacks/);
   });
 
   test('logs an unknown master name, and keeps running', async () => {

@@ -1,8 +1,8 @@
-import { formatAddress, sameAddress, type Resolver } from '@switchmaster/core';
+import { formatAddress, type Resolver } from '@switchmaster/core';
 import { minDownAfterMs } from '@switchmaster/core/internal';
-import { bytes, duration } from '../doctor/format.ts';
+import { duration } from '../doctor/format.ts';
 import type { Output } from '../output.ts';
-
+import { formatLoss } from '../watch/format.ts';
 import { formatGuardEvent } from './format.ts';
 
 /** The settings of all sentinels, combined. */
@@ -29,12 +29,7 @@ export class GuardLog {
     );
     resolver.on('guard', ({ at, ...event }) => this.event('guard', event, formatGuardEvent(event), at));
     resolver.on('loss', ({ at, ...event }) => {
-      if (!event.final) return;
-      const lost = event.bytes === undefined ? 'an unknown amount' : bytes(event.bytes);
-      const cause = sameAddress(event.from, event.to)
-        ? 'in the restart of the master'
-        : 'with the old master';
-      this.event('loss', event, `Writes lost ${cause} ${formatAddress(event.from)}: ${lost}.`, at);
+      if (event.final) this.event('loss', event, formatLoss({ at, ...event }), at);
     });
     resolver.on('error', ({ code, message }) => this.error(code, message));
   }

@@ -82,7 +82,7 @@ export function formatEvent(event: WatchEvent): { readonly source: string; reado
   }
 }
 
-/** Describes the writes that only the old master has. */
+/** States only what was measured, because the bytes can be Sentinel's hello messages instead of writes. */
 export function formatLoss({ from, to, bytes, final }: LossEvent): string {
   const old = formatAddress(from);
   if (sameAddress(from, to)) return `the master ${old} restarted, and may have lost writes`;
@@ -90,7 +90,7 @@ export function formatLoss({ from, to, bytes, final }: LossEvent): string {
   if (bytes === undefined) return `unknown${soFar} whether writes were lost with the old master ${old}`;
   return bytes === 0
     ? `no writes lost${soFar}`
-    : `lost${soFar}: ${bytes} bytes of writes that only ${old} has`;
+    : `writes may have been lost: the old master ${old} has ${bytes} bytes${soFar} that the new master lacks`;
 }
 
 const states = { 'under-way': 'in progress', done: 'done', 'called-off': 'aborted' } as const;
