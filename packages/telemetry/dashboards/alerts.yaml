@@ -29,14 +29,20 @@ groups:
       # The next two rules use the last result of each process that saw a failover within the last hour, even if that process
       # has stopped or restarted since. A process that started later reports 0, and does not count.
       - alert: RedisWritesLost
+        # All processes measure the same old master, but one that stalls can count Sentinel's hello messages. So this rule is silent
+        # if most running processes that saw a failover measured 0. `for` lets Prometheus scrape all of them first.
         expr: |
           max without (instance, pod, container, endpoint, master_address, phase, reason) (
             last_over_time((switchmaster_lost_bytes and ignoring (reason) switchmaster_switches_total{reason!="discovery"} > 0)[1h:15s]) > 0
             and ignoring (reason) increase(switchmaster_switches_total{reason!="discovery"}[1h]) > 0
           )
+          unless avg without (instance, pod, container, endpoint, master_address, phase, reason) (
+            (switchmaster_lost_bytes == bool 0) and ignoring (reason) switchmaster_switches_total{reason!="discovery"} > 0
+          ) > 0.5
+        for: 1m
         labels: { severity: warning }
         annotations:
-          summary: 'A recent failover of {{ $labels.master_name }} lost {{ $value | humanize }}B of writes.'
+          summary: 'A recent failover of {{ $labels.master_name }} may have lost writes: the old master had {{ $value | humanize }}B that the new master lacks.'
       - alert: RedisWritesPossiblyLost
         # Only NaN, which means unknown, fails the comparison.
         expr: |

@@ -80,6 +80,29 @@ describe.runIf(hasPromtool).each([15, 60])('at a scrape interval of %i s', (ever
     ).toContain('SUCCESS');
   });
 
+  test('RedisWritesLost is silent if most running processes that saw a failover measured 0', () => {
+    const started = mapSteps(losing(0), () => ({ 6: 0 }));
+    const stopped = from(6, 'stale', losing(0));
+    const firing = {
+      most: [400, 300, 0].map(losing),
+      half: [400, 0].map(losing),
+      unknown: [400, NaN, NaN].map(losing),
+      started: [losing(400), started, started],
+      stopped: [losing(400), stopped, stopped],
+    };
+    expect(checkAlert('RedisWritesLost', 8, firing, { few: [136, 0, 0].map(losing) })).toContain('SUCCESS');
+  });
+
+  test.each([5, 6])(
+    'RedisWritesLost waits for the scrapes of the other processes, at minute %i',
+    (minute) => {
+      const late = { ...losing(0), [switches]: { 0: 0, 6: 1 } };
+      expect(checkAlert('RedisWritesLost', minute, {}, { few: [losing(136), late, late] })).toContain(
+        'SUCCESS',
+      );
+    },
+  );
+
   test('RedisStaleMaster does not fire again when a process restarts', () => {
     const witness = { switchmaster_stale_master_seconds: { 0: 0, 1: 20 } };
     expect(checkAlert('RedisStaleMaster', 8, {}, { demoted: [witness, from(7, 0, witness)] })).toContain(
@@ -108,25 +131,39 @@ describe.runIf(hasPromtool).each([15, 60])('at a scrape interval of %i s', (ever
   }
 });
 
-test.runIf(hasPromtool)('the dashboard does not show an unknown loss as 0', () => {
-  const dashboard = readFileSync(new URL('../dashboards/grafana.json', import.meta.url), 'utf8');
-  const query = JSON.parse(/(?<="expr": )".*lost_bytes.*"/.exec(dashboard)?.[0] ?? '') as string;
-  const losses = { none: [0, 0], unknown: [NaN, 0], known: [NaN, 0, 40, 40] };
-  const input_series = Object.entries(losses).flatMap(([name, values]) =>
-    values.map((value, i) => ({
-      series: `switchmaster_lost_bytes{master_name="${name}",instance="${i}"}`,
-      values: `${value}`,
-    })),
-  );
-  const check = {
-    expr: `(${query.replaceAll('$master_name', '.+')}) >= 0`,
-    exp_samples: [
-      { labels: '{master_name="none"}', value: 0 },
-      { labels: '{master_name="known"}', value: 40 },
-    ],
-  };
-  expect(runPromtool({ interval: '15s', input_series, promql_expr_test: [check] })).toContain('SUCCESS');
-});
+test.runIf(hasPromtool)(
+  'the dashboard agrees with RedisWritesLost, and does not show an unknown loss as 0',
+  () => {
+    const dashboard = readFileSync(new URL('../dashboards/grafana.json', import.meta.url), 'utf8');
+    const query = JSON.parse(/(?<="expr": )".*lost_bytes.*"/.exec(dashboard)?.[0] ?? '') as string;
+    const processes = [
+      { name: 'none', losses: [0, 0] },
+      { name: 'unknown', losses: [NaN, 0] },
+      { name: 'known', losses: [NaN, 0, 40, 40] },
+      { name: 'known', losses: [0, 0, 0], failovers: 0 },
+      { name: 'known', losses: [0, 0, 0], job: 'other' },
+      { name: 'few', losses: [136, 0, 0] },
+    ];
+    const input_series = processes.flatMap(({ name, losses, failovers = 1, job = 'app' }, row) =>
+      losses.flatMap((bytes, i) => {
+        const labels = `master_name="${name}",job="${job}",instance="${row}-${i}"`;
+        return [
+          { series: withLabels('switchmaster_lost_bytes', labels), values: `${bytes}` },
+          { series: withLabels(switches, labels), values: `${failovers}` },
+        ];
+      }),
+    );
+    const check = {
+      expr: `(${query.replaceAll('$master_name', '.+')}) >= 0`,
+      exp_samples: [
+        { labels: '{master_name="none"}', value: 0 },
+        { labels: '{master_name="known"}', value: 40 },
+        { labels: '{master_name="few"}', value: 0 },
+      ],
+    };
+    expect(runPromtool({ interval: '15s', input_series, promql_expr_test: [check] })).toContain('SUCCESS');
+  },
+);
 
 function mapSteps(instance: Instance, map: (steps: Steps) => Steps): Instance {
   return Object.fromEntries(Object.entries(instance).map(([name, steps]) => [name, map(steps)]));
