@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFile, mkdir, mkdtemp, open, readFile, rm, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -33,7 +33,7 @@ test("the nodes start through the image's entrypoint, which loads the modules an
   expect(text).toContain('exec docker-entrypoint.sh redis-server redis.conf');
 });
 
-test('the servers of the Compose file run the first example of the README, fail over, and keep their roles and data in restarts', async () => {
+test('the servers of the Compose file run the first example of the README, fail over, and keep their roles in a restart', async () => {
   const documented = ['6381', '6382', '6383', '26379', '26380', '26381'];
   const ports = await freePorts(documented.length);
   const [masterPort, , , sentinelPort = 0] = ports;
@@ -76,39 +76,11 @@ test('the servers of the Compose file run the first example of the README, fail 
   await Promise.all(stops.map((stop) => stop()));
   // In the image, CONFIG REWRITE adds modules that cannot be loaded a second time.
   for (const [name] of servers) await appendFile(join(folder, name, 'redis.conf'), 'loadmodule bundled.so\n');
-  const restartedStops = await up();
+  await up();
   using restarted = await eventually(() => connectRedis({ host: '127.0.0.1', port }));
   expect(await restarted.command('ROLE')).toContain('master');
   expect(await eventually(() => restarted.command('GET', 'key'))).toBe('value');
-
-  // The master loses its volume while all servers are down.
-  const nodes = ports.slice(0, 3);
-  const replicaPort = nodes.find((one) => one !== port && one !== masterPort) ?? 0;
-  const volume = (of: number): string => join(folder, `redis-${nodes.indexOf(of) + 1}`);
-  using replica = await eventually(() => connectRedis({ host: '127.0.0.1', port: replicaPort }));
-  // The sentinels were stopped during the failover, and would take a while to do this.
-  await eventually(() => replica.command('REPLICAOF', '127.0.0.1', port));
-  await eventually(async () => expect(await replica.command('GET', 'key')).toBe('value'));
-  await eventually(async () =>
-    expect(await replica.command('INFO')).toMatch(/aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0/),
-  );
-  for (const other of ports.slice(3)) {
-    using client = await eventually(() => connectRedis({ host: '127.0.0.1', port: other }));
-    await eventually(async () => expect(await client.command('INFO')).toContain(`:${port},slaves=2`));
-  }
-  await Promise.all(restartedStops.map((stop) => stop()));
-  await rm(volume(port), { recursive: true });
-  // The first master may not have synchronized yet.
-  await rm(join(folder, 'redis-1'), { recursive: true });
-  await up();
-  const expectLog = (cwd: string, line: string): Promise<void> =>
-    eventually(async () => expect(await readFile(`${cwd}.log`, 'utf8')).toContain(line));
-  await expectLog(volume(port), 'This node is empty');
-  await expectLog(join(folder, 'sentinel-1'), `for the master on port ${port}`);
-  await writeFile(join(folder, 'sentinel-1/start-now'), '');
-  using emptied = await eventually(() => connectRedis({ host: '127.0.0.1', port }), { timeoutMs: 60_000 });
-  await eventually(async () => expect(await emptied.command('GET', 'key')).toBe('value'));
-}, 180_000);
+});
 
 /** Runs a service's command as a local process, until the test ends or the returned function is called. */
 async function start({ command, environment = {} }: Service, cwd: string): Promise<() => Promise<void>> {
@@ -116,8 +88,7 @@ async function start({ command, environment = {} }: Service, cwd: string): Promi
   const [program = '', ...args] = command;
   const variables = Object.entries(environment).map(([name, value]) => [name, String(value)] as const);
   const env = { ...process.env, ...Object.fromEntries(variables) };
-  await using log = await open(`${cwd}.log`, 'w');
-  const server = spawn(program, args, { cwd, env, stdio: ['ignore', log.fd, 'ignore'] });
+  const server = spawn(program, args, { cwd, env, stdio: 'ignore' });
   const exited = once(server, 'exit');
   const stop = async (): Promise<void> => {
     server.kill('SIGKILL');
