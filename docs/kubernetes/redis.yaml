@@ -38,16 +38,16 @@ data:
     while master=$(sh /start/master.sh); [ ! -e /data/start-now ]; do
       if [ "$master" = "$me" ]; then
         has_data || never_had_replicas && break
-        echo "This node is empty, and would erase its replicas. Waiting for a failover, or for three sentinels that know no replica."
+        echo "This node is empty, and would erase its replicas. Waiting for a failover, or for three sentinels that know no replica. If no pod has data to keep, run here: touch /data/start-now"
       elif timeout 2 redis-cli -h "$master" -p 6379 PING 2>/dev/null | grep -q .; then
         break
       elif has_data; then
         # A restarted replica has no replication offset, so Sentinel cannot tell which one has the latest data.
         left=$((${deadline:=$(($(date +%s) + 300))} - $(date +%s)))
         [ $left -gt 0 ] || { echo "Starting without the master $master. A failover can now lose writes." && break; }
-        echo "Waiting up to $left s for the master $master, which may have newer data."
+        echo "Waiting up to $left s for the master $master, which may have newer data. Start that pod. If its data is lost, run in the replica that stopped last: touch /data/start-now"
       else
-        echo "This node is empty, and must not be promoted. Waiting for the master $master."
+        echo "This node is empty, and must not be promoted. Waiting for the master $master. Start that pod. If its data is lost, run in the replica with the latest data: touch /data/start-now"
       fi
       sleep 1
     done

@@ -155,6 +155,7 @@ it.runIf(isLinux).each([
     sleep() { [ $now = 0 ] || exit 0; now=${seconds}; ${operator}; }`;
   const output = await sh(`${fakes}\n${script('redis').replaceAll('/data', '.').replace('exec ', 'echo ')}`);
   expect(output.trim().split('\n').at(-1)).toMatch(row.last);
+  for (const wait of output.match(/Waiting.*/g) ?? []) expect(wait).toContain('touch ./start-now');
 });
 
 it('all Helm values that remove the sync delay also enable the append-only file', async () => {
