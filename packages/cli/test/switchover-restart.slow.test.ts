@@ -68,8 +68,9 @@ describe.concurrent('a switchover fails if the new master', () => {
     using client = await (await cluster.master()).client();
     const output = await failAfter(cluster, 'announce', (node) => cluster.kill(node));
     expect(output).toMatch(/✗ demote.*timed out/);
-    // The wait has used five of the 20 seconds.
+    // The wait has used five of the 20 seconds, and the verification ten more.
     expect(Number(/in about (\d+) s/.exec(output)?.[1])).toBeLessThanOrEqual(15);
+    expect(Number(/Unfinished:.*in about (\d+) s/.exec(output)?.[1])).toBeLessThanOrEqual(5);
     await expect(client.command('PING')).rejects.toThrow(/closed/);
   });
 

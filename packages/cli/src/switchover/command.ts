@@ -13,6 +13,7 @@ import { runSwitchover } from './run.ts';
 import { effectiveMaxPause, minPauseMs } from './pause.ts';
 import { decide, type Decision, type Plan, stop, type Stop } from './plan.ts';
 import { conclusion, planJson, planLines, progressLine, reportOf, stepLine } from './report.ts';
+import { recoveryHint } from './restart.ts';
 import { findRenamed } from './renamed.ts';
 import { findMissingPermissions } from './permissions.ts';
 import { problemsOf } from './safety.ts';
@@ -153,7 +154,7 @@ async function execute(
   signal.removeEventListener('abort', noteInterrupt);
   const report = reportOf(plan, switchover.progress, steps);
   output.json(report);
-  const hint = switchover.progress.recoveryHint;
+  const hint = switchover.progress.isDemotionSkipped ? recoveryHint(switchover) : undefined;
   output.text(`\n${hint ? `${output.colors.red('Unfinished:')} ${hint}` : conclusion(report, output)}`);
   if (report.verdict === 'switched') return exitCodes.ok;
   return report.verdict === 'rolled-back' && signal.aborted ? exitCodes.interrupted : exitCodes.failed;

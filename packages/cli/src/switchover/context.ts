@@ -30,8 +30,8 @@ export interface Progress {
   offset?: bigint;
   /** The candidate's run ID when it reached that offset. */
   runId?: string | undefined;
-  /** Set if the old master was not demoted, because only it may have the data. Says how to keep that data. */
-  recoveryHint?: string;
+  /** Set if the old master was not demoted, because only it may have the data. */
+  isDemotionSkipped?: boolean;
   /** The sentinels that were sent `SENTINEL FAILOVER`. */
   readonly leaders: ReconnectingConnection[];
   promotedAt?: number;

@@ -63,8 +63,8 @@ async function checkNewMaster(context: SwitchoverContext): Promise<void> {
   } catch (error) {
     // Otherwise the blocked writes would be acknowledged when the pause expires, and lost in a later demotion.
     await master.transaction(...killClients).catch(() => {});
-    progress.recoveryHint = recoveryHint(context);
-    throw new Error(`${(error as Error).message}. ${progress.recoveryHint}`, { cause: error });
+    progress.isDemotionSkipped = true;
+    throw new Error(`${(error as Error).message}. ${recoveryHint(context)}`, { cause: error });
   }
 }
 
