@@ -35,6 +35,11 @@ export function isRedisClass(value: unknown): value is RedisClass {
   return (isClient || 'parseOptions' in prototype) && hasAll({ prototype });
 }
 
+/** Whether a test has replaced the client. An unsupported version of ioredis would still have one of these members. */
+export function isMock(client: Client): boolean {
+  return !['connector', ...privateMembers.client].some((name) => name in client);
+}
+
 /** Whether a constructed client has the private members that the patches need. Warns if not. */
 export function isCompatible(client: Client): boolean {
   return hasAll({ prototype: client, client, queue: client.commandQueue }) && hasAll(samplesOf(client));

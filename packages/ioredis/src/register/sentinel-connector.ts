@@ -13,7 +13,7 @@ export interface SentinelClientOptions extends ClientOptions {
 
 /** Replaces ioredis' own Sentinel connector, and takes the same options. */
 export class SentinelConnector extends FailoverConnector {
-  readonly #options: SentinelClientOptions;
+  declare readonly options: SentinelClientOptions;
   /** How often `sentinelRetryStrategy` was called in this attempt. */
   #rounds = 0;
   #nextRound: NodeJS.Timeout | undefined;
@@ -22,7 +22,6 @@ export class SentinelConnector extends FailoverConnector {
 
   constructor(options: SentinelClientOptions) {
     super(sourceFor(options), options);
-    this.#options = options;
     onClientCreated(options, patchClient);
   }
 
@@ -50,8 +49,8 @@ export class SentinelConnector extends FailoverConnector {
    * ends the client.
    */
   #endRound(error: Error): void {
-    const { sentinelRetryStrategy: strategy } = this.#options;
-    const delayMs = typeof strategy === 'function' && strategy.call(this.#options, ++this.#rounds);
+    const { sentinelRetryStrategy: strategy } = this.options;
+    const delayMs = typeof strategy === 'function' && strategy.call(this.options, ++this.#rounds);
     if (typeof delayMs === 'number') {
       this.#nextRound = setTimeout(() => this.#endRound(error), delayMs);
     } else {

@@ -1,0 +1,29 @@
+/* Jest's fake timers replace `process.nextTick()`, on which ioredis relies. Nothing here has an effect without them. */
+import type { Duplex } from 'node:stream';
+import { setImmediate } from 'node:timers';
+
+export function isNextTickFake(): boolean {
+  return 'clock' in Reflect.get(process, 'nextTick');
+}
+
+/** ioredis starts its handshake in the next tick if a stream is open, and on an event if it is still connecting. */
+export function connectWithoutNextTick(stream: Duplex): void {
+  if (!isNextTickFake()) return;
+  Object.defineProperty(stream, 'connecting', { value: true, configurable: true });
+  setImmediate(() => {
+    Reflect.deleteProperty(stream, 'connecting');
+    if (!stream.destroyed) for (const event of ['connect', 'secureConnect']) stream.emit(event);
+  });
+}
+
+/** ioredis emits a new status in the next tick. The Nest module and the cache store wait for these events. */
+export function emitWithoutNextTick(setStatus: () => void): void {
+  if (!isNextTickFake()) return setStatus();
+  const fake = Reflect.get(process, 'nextTick');
+  process.nextTick = (emit: () => void) => void Promise.resolve().then(() => emit());
+  try {
+    setStatus();
+  } finally {
+    process.nextTick = fake;
+  }
+}
