@@ -17,6 +17,31 @@ afterAll(async () => {
 });
 
 describe.each(libraries)('%s: without a failover', (_, library) => {
+  test.each(['during', 'after'])(
+    'a plain client with options copied %s connect() names duplicate()',
+    async (when) => {
+      const client = createTestClient(library, resolver);
+      onTestFinished(() => client.destroy());
+      const connected = client.connect();
+      if (when === 'after') await connected;
+      const copy = library.createClient(client.options as never) as typeof client;
+      await expect(copy.on('error', () => {}).connect()).rejects.toThrow('Use client.duplicate()');
+      await connected;
+      expect(await client.ping()).toBe('PONG');
+      expect(client.options.socket).toHaveProperty('port', master.port);
+    },
+  );
+
+  test('a duplicate with a copy of the socket options reconnects', async () => {
+    const client = createTestClient(library, resolver);
+    const copy = await client.duplicate({ socket: { ...client.options.socket } }).connect();
+    onTestFinished(() => copy.destroy());
+    const reconnected = new Promise((resolve) => copy.on('error', () => {}).once('ready', resolve));
+    await master.command('CLIENT', 'KILL', 'ID', await copy.clientId());
+    await reconnected;
+    expect(await copy.ping()).toBe('PONG');
+  });
+
   test('commands are sent without waiting for earlier replies', async () => {
     const client = await createTestClient(library, resolver, { commandOptions: { timeout: 0 } }).connect();
     onTestFinished(() => client.destroy());
