@@ -57,7 +57,8 @@ function isCommand(name: string): boolean {
 }
 
 function publicMembers(object: object): readonly string[] {
-  if (object === Object.prototype) return [];
+  // Inside Jest, the `Object.prototype` of an `EventEmitter` is not the global one.
+  if (Object.getPrototypeOf(object) === null) return [];
   const own = Object.getOwnPropertyNames(object).filter((name) => !name.startsWith('_'));
   return [...own, ...publicMembers(Object.getPrototypeOf(object) as object)];
 }
