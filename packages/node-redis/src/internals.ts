@@ -25,6 +25,7 @@ interface Queue {
   flushWaitingForReply(error: Error): void;
   addCommand(args: readonly string[], options: object): Promise<unknown>;
   flushAll(error: Error): void;
+  removeAllPubSubListeners?(): object;
 }
 
 interface ClientInternals {

@@ -9,6 +9,8 @@ import { isVersion6, type Client, type Library } from './library.ts';
  * These cannot be checked without running a command:
  * - `args` of a command in `multi()`, and the members of `LeaseBackend`. The first `exec()` or `use()` would throw.
  * - That arguments are encoded only when they are written (`QueuedCommand`), and that `SELECT()` records its database.
+ *
+ * Those in `sentinel/subscription-transfer.ts` are not checked, because only versions with `createMultiDbSentinel()` need them.
  */
 export const privateMembers = {
   client: ['_self', '_executeMulti', '_executePipeline'],

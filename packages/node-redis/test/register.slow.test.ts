@@ -1,10 +1,10 @@
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { ChildApp } from '@switchmaster/test-support/child-app';
-import { startCluster, startFakeSentinel, type Cluster } from '@switchmaster/testing';
+import { eventually, startCluster, startFakeSentinel, type Cluster } from '@switchmaster/testing';
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { register } from '../src/register/index.ts';
 
 const hookFile = await bundleProgram('packages/node-redis/src/register/index.ts');
@@ -89,6 +89,42 @@ test('an error names the options of createSentinel()', async () => {
     'Check `sentinelClientOptions.username` and `sentinelClientOptions.password`',
   );
 });
+
+test.each([2, 3] as const)(
+  'createMultiDbSentinel() takes its subscriptions along, in RESP%i',
+  async (RESP) => {
+    vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    register(redis);
+    await using other = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
+    const databases = [cluster, other].map(({ name, sentinels }, at) => ({
+      id: String(at),
+      weight: 1 - at / 2,
+      options: { name, RESP, sentinelRootNodes: sentinels.map(({ host, port }) => ({ host, port })) },
+    }));
+    const masters = [await cluster.master(), await other.master()];
+    const { client, controller } = redis.createMultiDbSentinel({ databases, healthCheck: { numProbes: 1 } });
+    onTestFinished(() => client.destroy());
+    await client.connect();
+    await controller.setActiveDatabase('1');
+    const messages: string[] = [];
+    const listener = (message: string): void => void messages.push(message);
+    // The first switch finds these still waiting for their connection.
+    const subscribed = Promise.all([client.subscribe('news', listener), client.pSubscribe('n*', listener)]);
+    for (const id of ['0', '1', '0']) {
+      await controller.setActiveDatabase(id);
+      await subscribed;
+      await eventually(async () => {
+        const receivers = await Promise.all(
+          masters.map((master) => master.command('PUBLISH', 'news', 'probe')),
+        );
+        expect(receivers).toEqual(id === '0' ? [2, 0] : [0, 2]);
+      });
+      messages.length = 0;
+      await client.publish('news', id);
+      await eventually(() => expect(messages.filter((message) => message !== 'probe')).toEqual([id, id]));
+    }
+  },
+);
 
 const interrupted = new URL('programs/interrupted.mjs', import.meta.url);
 

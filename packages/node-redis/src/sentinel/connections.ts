@@ -61,6 +61,16 @@ export class Connections {
     return this.#subscriber;
   }
 
+  /** Removes the subscriptions' client, which the caller must close. Calls that were waiting for it are in its queue. */
+  takeSubscriber(): Client | undefined {
+    const subscriber = this.#subscriber;
+    if (!subscriber) return undefined;
+    this.#subscriber = undefined;
+    this.#all.delete(subscriber);
+    subscriber.sendWaiting();
+    return subscriber.client;
+  }
+
   async connect(): Promise<void> {
     const resolver = this.#options.lease.acquire(this);
     const { signal } = this.#stopUpdates;

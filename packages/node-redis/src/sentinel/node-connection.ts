@@ -29,7 +29,7 @@ export class NodeConnection {
     let wasReady = false;
     ownEvents(client).on('ready', () => {
       wasReady = true;
-      this.#sendWaiting();
+      this.sendWaiting();
     });
     ownEvents(client).on('error', (error: Error) => {
       this.#lastError = error;
@@ -65,8 +65,13 @@ export class NodeConnection {
     return this.run(() => Promise.resolve());
   }
 
+  sendWaiting(): void {
+    this.#stopTimer();
+    this.#waiting.send();
+  }
+
   async close(): Promise<void> {
-    this.#sendWaiting();
+    this.sendWaiting();
     if (this.client.isOpen) await this.client.close();
   }
 
@@ -79,11 +84,6 @@ export class NodeConnection {
     const { diagnose, masterTimeoutMs } = this.#options;
     const fallback = new Error(`The master did not complete the handshake within ${masterTimeoutMs} ms.`);
     this.#rejectWaiting(diagnose() ?? this.#lastError ?? fallback);
-  }
-
-  #sendWaiting(): void {
-    this.#stopTimer();
-    this.#waiting.send();
   }
 
   #rejectWaiting(reason: unknown): void {

@@ -10,6 +10,7 @@ import { invoke, isUnsubscribe, subscriptionMethods, type Library } from '../lib
 import { assertSentinelInternals } from '../private-members.ts';
 import { Backend, type BackendOwner, type LeaseHandle } from './backend.ts';
 import type { SentinelOptions } from './options.ts';
+import { transferMethods } from './subscription-transfer.ts';
 
 /**
  * The result of node-redis' `createSentinel()`, or an object derived from it by a method such as
@@ -45,7 +46,7 @@ export function patchSentinel(
     isOpen: { get: () => backend.isOpen },
     isReady: { get: () => backend.isReady },
   });
-  Object.assign(self, lifecycleMethods(backend), leaseMethods(backend, extension), {
+  Object.assign(self, lifecycleMethods(backend), leaseMethods(backend, extension), transferMethods(backend), {
     scanIterator,
     duplicate(this: Sentinel, overrides?: object) {
       const merged = { ...options, commandOptions: this.commandOptions, ...overrides };
