@@ -484,3 +484,22 @@ test('request-scoped options fail the startup', async () => {
     "connection 'default': the options depend on a request-scoped provider",
   );
 });
+
+describe('a `connectionName` that is a getter', () => {
+  class Jobs {
+    get connectionName(): string {
+      return 'jobs';
+    }
+  }
+
+  test.each([
+    ['forRoot()', () => SwitchmasterModule.forRoot(Object.assign(new Jobs(), options()))],
+    [
+      'forRootAsync()',
+      () => SwitchmasterModule.forRootAsync(Object.assign(new Jobs(), { useFactory: options })),
+    ],
+  ])('names the connection of %s', async (_, root) => {
+    await using started = await start([root()]);
+    expect(await started.app.get<Redis>(getRedisToken('jobs')).ping()).toBe('PONG');
+  });
+});
