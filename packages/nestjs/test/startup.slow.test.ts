@@ -1,3 +1,4 @@
+import type { Resolver } from '@switchmaster/core';
 import { closedPort } from '@switchmaster/test-support/closed-port';
 import {
   eventually,
@@ -9,7 +10,12 @@ import {
 } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { getRedisToken, SwitchmasterModule, type SwitchmasterModuleOptions } from '../src/index.ts';
+import {
+  getRedisToken,
+  getResolverToken,
+  SwitchmasterModule,
+  type SwitchmasterModuleOptions,
+} from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { nodeRedis } from '../src/node-redis/index.ts';
 import { inert, start } from './applications.ts';
@@ -57,6 +63,34 @@ describe('with Redis available', () => {
     const redis = started.app.get<Redis>(getRedisToken());
     expect(redis.status).toBe('wait');
     expect(await redis.ping()).toBe('PONG');
+  });
+});
+
+describe('unreachable sentinels', () => {
+  test('are logged as an error before a master is known, and as a warning afterwards', async () => {
+    await using sentinel = await startFakeSentinel({ name: cluster.name, master: await cluster.master() });
+    sentinel.hang();
+    await using started = await start([
+      root({ sentinels: [sentinel], startup: 'background', client: inert() }),
+    ]);
+    const resolver = started.app.get<Resolver>(getResolverToken());
+    const reports = (): string[] => started.lines.filter((line) => line.includes('sentinels are reachable'));
+    await eventually(() => resolver.topology.minority);
+    await eventually(() =>
+      expect(started.lines.join('\n')).toMatch(new RegExp(`^error .*:${sentinel.port}`, 'm')),
+    );
+    sentinel.resume();
+    await resolver.master();
+    expect(reports()).toEqual([]);
+
+    sentinel.hang();
+    await eventually(() => resolver.topology.minority);
+    sentinel.resume();
+    await eventually(() => !resolver.topology.minority);
+    expect(reports()).toEqual([
+      'warn mymaster: only 0 of 1 sentinels are reachable, so the known master may be outdated',
+      'log mymaster: 1 of 1 sentinels are reachable again',
+    ]);
   });
 });
 

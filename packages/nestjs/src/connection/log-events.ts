@@ -35,6 +35,7 @@ const releaseCauses: Readonly<Record<ReleaseReason, string>> = {
 
 /** Logs a resolver's events. Returns a function that stops the logging. */
 export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => void {
+  let isMinorityLogged = false;
   const unsubscribe = [
     resolver.on('hold', ({ name, reason, master }) => {
       log.write(
@@ -45,6 +46,9 @@ export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => voi
     resolver.on('switch', (event) => log.write('log', formatSwitch(event))),
     resolver.on('release', (event) => log.write('log', formatRelease(event))),
     resolver.on('minority', ({ name, minority, reachable, known }) => {
+      // A slow start delays the first connections. An outage at startup is logged as an `error`.
+      if (!resolver.topology.master || minority === isMinorityLogged) return;
+      isMinorityLogged = minority;
       const seen = `${reachable} of ${known} sentinels are reachable`;
       if (minority) log.write('warn', `${name}: only ${seen}, so the known master may be outdated`);
       else log.write('log', `${name}: ${seen} again`);
@@ -77,7 +81,7 @@ function formatLoss({ name, from, to, bytes }: LossEvent): string {
   const old = formatAddress(from);
   if (old === formatAddress(to)) return `${name}: the master ${old} restarted, and may have lost writes`;
   if (bytes === undefined) return `${name}: cannot determine whether unreplicated writes on ${old} were lost`;
-  return `${name}: ${bytes} bytes of unreplicated writes on ${old} were lost`;
+  return `${name}: the old master ${old} has ${bytes} bytes that the new master lacks, so writes may have been lost`;
 }
 
 function formatRelease({ name, reason, master, heldMs }: ReleaseEvent): string {
