@@ -24,10 +24,10 @@ test('the export lists change only on purpose', async () => {
   expect(lists).toMatchInlineSnapshot(`
     [
       "index: ClientDriver ClientRecipe EventSink InjectDecorator InjectRedis InjectResolver OfConnection RedisReference Startup SwitchmasterConnectionOptions SwitchmasterEvents SwitchmasterExtras SwitchmasterModule SwitchmasterModuleAsyncOptions SwitchmasterModuleOptions SwitchmasterOptions SwitchmasterOptionsAnywhere SwitchmasterOptionsFactory SwitchmasterService getRedisToken getResolverToken",
-      "ioredis/index: ioredis",
-      "node-redis/index: nodeRedis nodeRedisPool",
+      "ioredis/index: ClientDriver ioredis",
+      "node-redis/index: ClientDriver nodeRedis nodeRedisPool",
       "terminus/index: PingCheckOptions SwitchmasterHealthIndicator SwitchmasterHealthModule",
-      "microservices/index: SentinelTransport SentinelTransportOptions sentinelTransport",
+      "microservices/index: SentinelClient SentinelServer SentinelTransport SentinelTransportOptions sentinelTransport",
       "testing/index: FakeResolver FakeResolverOptions Replacement SwitchmasterTestingModule SwitchmasterTestingOptions replaceRedis",
     ]
   `);

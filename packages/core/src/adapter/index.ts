@@ -26,3 +26,10 @@ export {
 } from '../connection/following-connection.ts';
 export { ResolverLease, type LeaseOptions } from './lease.ts';
 export { RecentWrites } from '../connection/recent-writes.ts';
+
+// The declarations of a project that imports only this entry point need these types.
+export type { CredentialsProvider } from '../auth/credentials.ts';
+export type { ConnectRole } from '../nodes/dial-context.ts';
+export type { ReplicaSelector } from '../nodes/replica-selector.ts';
+export type { NodeConnectionOptions, ServerOptions } from '../options/server.ts';
+export type { Deployment } from '../options/types.ts';

@@ -10,6 +10,7 @@ import { ReplyChannels } from './reply-channels.ts';
 /** How long closing waits for pending commands. A planned failover can hold them for over a second. */
 const quitTimeoutMs = 2000;
 
+/** The client of `sentinelTransport()`. */
 export class SentinelClient extends ClientRedis {
   readonly #channels = new ReplyChannels();
 
@@ -70,6 +71,7 @@ export class SentinelClient extends ClientRedis {
   }
 }
 
+/** The server of `sentinelTransport()`. */
 export class SentinelServer extends ServerRedis {
   constructor(options: ConstructorParameters<typeof ServerRedis>[0]) {
     super(options);

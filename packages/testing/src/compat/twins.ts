@@ -5,6 +5,7 @@ import type { Step } from '../differential/steps/index.ts';
 import type { Args } from '../differential/types.ts';
 
 export { ofAddress, ofGlide, ofIoredis, ofNodeRedis } from '../differential/index.ts';
+export type { DifferentialClient, DifferentialFault } from '../differential/index.ts';
 export type { GlideLibrary, GlideLike, IoredisLike, NodeRedisLike } from '../differential/index.ts';
 
 /** @deprecated Use `DifferentialClient` from `/differential`. */

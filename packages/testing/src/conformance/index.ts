@@ -29,6 +29,7 @@ export type {
   ConnectWithCredentials,
   RotatingClient,
 } from './types.ts';
+export type { Addressing, ClusterOptions, ClusterTls } from '../index.ts';
 export type * from '../compat/conformance.ts';
 
 const groups: Readonly<Record<string, readonly Scenario[]>> = {
