@@ -1,6 +1,7 @@
 // Nest disconnects its stores before the last requests have finished. Those requests read, change and write entries, so
 // every operation must still work. They share one late backend, which does not keep the process alive and closes when idle.
 
+import { clock } from './clock.ts';
 import { Backend, type BackendListener } from './backend.ts';
 import type { ParsedStoreOptions } from './options.ts';
 
@@ -38,9 +39,7 @@ export class BackendManager {
 
   /** Like {@link use}, but leaves the process time to exit after a late backend has failed to connect. */
   useForRead(): Backend {
-    return this.#latest.connection.isClosed && performance.now() < this.#readRetryAt
-      ? this.#latest
-      : this.use();
+    return this.#latest.connection.isClosed && clock.now() < this.#readRetryAt ? this.#latest : this.use();
   }
 
   /** Keeps the process alive until a late backend is next checked for being idle. */
@@ -49,7 +48,7 @@ export class BackendManager {
   }
 
   close(): Promise<void> {
-    clearInterval(this.#idleTimer);
+    clock.clearInterval(this.#idleTimer);
     this.#idleTimer = undefined;
     return (this.#closing ??= this.#latest.connection.close());
   }
@@ -57,7 +56,7 @@ export class BackendManager {
   #reopen(): void {
     this.#closing = undefined;
     this.#readRetryAt = 0;
-    this.#idleTimer = setInterval(() => this.#closeIfIdle(), idleMs).unref();
+    this.#idleTimer = clock.setInterval(() => this.#closeIfIdle(), idleMs).unref();
     // The process must not exit before the journal has been replayed or reported.
     const listener = { ...this.#listener, pending: () => this.keepAlive() };
     this.#latest = new Backend({ ...this.#options, memory: undefined }, listener, this.#latest);
@@ -68,7 +67,7 @@ export class BackendManager {
     const isFailing = !isAvailable && queue.hasNoReplyFor(this.#options.readTimeoutMs);
     // The store's own client keeps the process alive while it reconnects, so reads that fail do not keep it open.
     const isOnlyReconnecting = !this.#options.client && isFailing && !hasPendingInvalidations;
-    if (isIdle && isOnlyReconnecting) this.#readRetryAt = performance.now() + readRetryMs;
+    if (isIdle && isOnlyReconnecting) this.#readRetryAt = clock.now() + readRetryMs;
     if (isIdle && (!this.#wasUsed || isOnlyReconnecting)) void this.close();
     else if (!this.#latest.checkPending()) this.#idleTimer?.unref();
     this.#wasUsed = false;

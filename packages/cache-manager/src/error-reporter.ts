@@ -1,5 +1,6 @@
 import { SwitchmasterError, type Resolver } from '@switchmaster/core';
 import { diagnose } from '@switchmaster/core/internal';
+import { clock } from './clock.ts';
 import { Failure } from './breaker/failure.ts';
 import { NotSentError } from './redis/request.ts';
 import { rejectionCodeOf } from './redis/server-errors.ts';
@@ -38,7 +39,7 @@ export class ErrorReporter {
     const rejection = rejectionCodeOf(error.cause);
     if (rejection) this.#warn(rejection, error.message);
     if (!hasConnected())
-      this.#connectTimer ??= setTimeout(() => this.#warnIfNeverConnected(), connectGraceMs);
+      this.#connectTimer ??= clock.setTimeout(() => this.#warnIfNeverConnected(), connectGraceMs);
     const explained = this.explain(error);
     if (explained !== error && explained.permanent) this.#warn(noConnection, explained.message);
     emit(explained);
@@ -88,7 +89,7 @@ export class ErrorReporter {
   /** Call this before the resolver is closed, while it still knows why there is no master. */
   close(): void {
     if (!this.#connectTimer) return;
-    clearTimeout(this.#connectTimer);
+    clock.clearTimeout(this.#connectTimer);
     this.#warnIfNeverConnected();
   }
 

@@ -1,4 +1,5 @@
 import type { Follower, HoldReason, Resolver } from '@switchmaster/core';
+import { clock } from '../clock.ts';
 import type { LossDetector } from '../journal/loss-detector.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
 import type { BreakerInput } from './breaker.ts';
@@ -54,7 +55,7 @@ class StoreFollower implements Follower {
     if (!this.#target.isAvailable() || queue.areWritesHeld) return;
     queue.suspendTimeouts(maxFailoverWaitMs);
     queue.holdWrites(true);
-    this.#prepareTimer = setTimeout(() => this.#resumeWrites(), maxPrepareMs).unref();
+    this.#prepareTimer = clock.setTimeout(() => this.#resumeWrites(), maxPrepareMs).unref();
   }
 
   hold(reason: HoldReason): void {
@@ -90,7 +91,7 @@ class StoreFollower implements Follower {
   }
 
   close(): void {
-    clearTimeout(this.#prepareTimer);
+    clock.clearTimeout(this.#prepareTimer);
   }
 
   #resumeWrites(): void {
@@ -99,7 +100,7 @@ class StoreFollower implements Follower {
   }
 
   #holdWrites(areHeld: boolean): void {
-    clearTimeout(this.#prepareTimer);
+    clock.clearTimeout(this.#prepareTimer);
     this.#target.queue.holdWrites(areHeld);
   }
 }

@@ -1,5 +1,6 @@
 import type { Resolver, SwitchmasterError } from '@switchmaster/core';
 import { remainingPublishDelayMs } from '@switchmaster/core/internal';
+import { clock } from '../clock.ts';
 import { closed, step, type Breaker, type BreakerInput, type BreakerSettings } from './breaker.ts';
 import type { Connection } from '../redis/client.ts';
 import type { Journal } from '../journal/journal.ts';
@@ -193,11 +194,11 @@ export class ProtectedConnection {
     if (this.hasPendingInvalidations) this.#listener.pending();
     if (this.#isFlushing || !this.#isWritable) return;
     this.#isFlushing = true;
-    await new Promise((resolve) => setImmediate(resolve));
+    await new Promise((resolve) => clock.setImmediate(resolve));
     const result = this.#isWritable ? await this.#replayer.replay() : undefined;
     // Do not repeat refused deletes for each further write that is refused.
     if (result === 'refused')
-      await new Promise((resolve) => setTimeout(resolve, this.#options.breaker.retryMs).unref());
+      await new Promise((resolve) => clock.setTimeout(resolve, this.#options.breaker.retryMs).unref());
     this.#isFlushing = false;
     if (result === 'failed') this.#dispatch('failure');
     this.#schedule();
@@ -224,12 +225,12 @@ export class ProtectedConnection {
     await started.untilIdle();
     if (this.hasPendingInvalidations) await this.#replayNow();
     if (later.wasUsed) {
-      setImmediate(() => void this.close());
+      clock.setImmediate(() => void this.close());
       return;
     }
     this.#phase = 'closed';
     this.#attempt++;
-    clearTimeout(this.#timer);
+    clock.clearTimeout(this.#timer);
     this.#unfollow?.();
     this.#lossDetector.close();
     this.queue.close();
@@ -258,7 +259,7 @@ export class ProtectedConnection {
   }
 
   #succeeded(): void {
-    const now = performance.now();
+    const now = clock.now();
     this.#lossDetector.replied(now);
     this.#dispatch('success', now);
   }
@@ -278,7 +279,7 @@ export class ProtectedConnection {
     if (!isFromWorkingMaster(error)) this.#dispatch('failure');
   }
 
-  #dispatch(input: BreakerInput, now: number = performance.now()): void {
+  #dispatch(input: BreakerInput, now: number = clock.now()): void {
     if (this.isClosed) return;
     const before = this.#breaker;
     this.#breaker = step(before, input, now, this.#options.breaker);
@@ -293,7 +294,7 @@ export class ProtectedConnection {
   async #recover(): Promise<void> {
     const attempt = ++this.#attempt;
     // The resolver notifies its followers one by one, so the client may not have left the old master yet.
-    await new Promise((resolve) => setImmediate(resolve));
+    await new Promise((resolve) => clock.setImmediate(resolve));
     if (attempt !== this.#attempt) return;
     const result = (await this.#lossDetector.requeueLostDeletes()) ? await this.#replayOrDefer() : 'failed';
     // A newer attempt may have closed the breaker. If this older attempt failed, its keys are back in the
@@ -315,15 +316,15 @@ export class ProtectedConnection {
 
   /** Schedules the next recovery attempt if the breaker is open, or the next journal flush if it is closed. */
   #schedule(): void {
-    clearTimeout(this.#timer);
+    clock.clearTimeout(this.#timer);
     const breaker = this.#breaker;
     if (this.isClosed) return;
     if (this.hasPendingInvalidations) this.#listener.pending();
     if (breaker.state === 'open' && breaker.retryAt < Infinity) {
-      const delayMs = Math.max(1, Math.ceil(breaker.retryAt - performance.now()));
-      this.#timer = setTimeout(() => this.#tick(), delayMs).unref();
+      const delayMs = Math.max(1, Math.ceil(breaker.retryAt - clock.now()));
+      this.#timer = clock.setTimeout(() => this.#tick(), delayMs).unref();
     } else if (breaker.state === 'closed' && this.#options.journal.size > 0) {
-      this.#timer = setTimeout(() => void this.flush(), this.#options.breaker.retryMs).unref();
+      this.#timer = clock.setTimeout(() => void this.flush(), this.#options.breaker.retryMs).unref();
     }
   }
 }

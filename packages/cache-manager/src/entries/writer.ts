@@ -1,4 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
+import { clock } from '../clock.ts';
 import { Failure } from '../breaker/failure.ts';
 import { maxPendingPatterns } from '../journal/journal.ts';
 import type { StaleRange } from '../journal/stale-range.ts';
@@ -107,7 +108,7 @@ export class EntryWriter {
     const { mark } = journal;
     try {
       await deleteRanges([range], { layout, prefixes, queue: connection.queue, timeoutMs: clearTimeoutMs });
-      journal.cleared(range, performance.now(), mark);
+      journal.cleared(range, clock.now(), mark);
       return undefined;
     } catch (error) {
       connection.report(error, operation);
@@ -156,7 +157,7 @@ export class EntryWriter {
   #recordUnlink(names: readonly string[], prefix: string, reply: unknown): number {
     const { journal, connection, errors, memory } = this.#options;
     if (!(reply instanceof Failure)) {
-      journal.deleted(names, performance.now());
+      journal.deleted(names, clock.now());
       return Number(reply);
     }
     for (const name of names) {

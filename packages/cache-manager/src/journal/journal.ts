@@ -1,3 +1,4 @@
+import { clock } from '../clock.ts';
 import { KeyFilter } from './key-filter.ts';
 import { matchesAny, type Matcher, type MatchResult } from './matching.ts';
 import { RecentDeletes, type Delete } from './recent-deletes.ts';
@@ -115,7 +116,7 @@ export class Journal {
   written(key: string, mark: number): void {
     if (!this.hasKeys || (this.#keys.get(key) ?? Infinity) > mark) return;
     // The write has replaced a pending delete. If a failover loses the write, the delete is needed again.
-    this.deleted([key], performance.now());
+    this.deleted([key], clock.now());
   }
 
   deleted(keys: readonly string[], now: number): void {

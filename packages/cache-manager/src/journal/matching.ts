@@ -1,6 +1,8 @@
 // Comparing one page of keys with 1,000 patterns can take seconds. So all stores share a time budget for each event-loop
 // iteration, and the remaining comparisons continue in the next one.
 
+import { clock } from '../clock.ts';
+
 export type Matcher = (key: string) => boolean;
 
 /** A promise only if the budget has run out. */
@@ -28,12 +30,12 @@ export function matchesAny(matchers: readonly Matcher[], key: string): MatchResu
 function advance(search: Search): boolean | undefined {
   while (search.next < search.matchers.length) {
     if (spentMs >= budgetMs) return undefined;
-    const start = performance.now();
+    const start = clock.now();
     const step = search.matchers.slice(search.next, search.next + matchersPerStep);
     const isMatch = step.some((matches) => matches(search.key));
     search.next += step.length;
-    spentMs += performance.now() - start;
-    if (spentMs >= budgetMs) setImmediate(resume);
+    spentMs += clock.now() - start;
+    if (spentMs >= budgetMs) clock.setImmediate(resume);
     if (isMatch) return true;
   }
   return false;

@@ -1,4 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
+import { clock } from '../clock.ts';
 import type { Journal } from './journal.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
 import { isForbidden, isFromWorkingMaster } from '../redis/server-errors.ts';
@@ -62,7 +63,7 @@ export class Replayer {
     const { queue, journal, timeoutMs } = this.#options;
     try {
       await queue.request(['UNLINK', ...(keys.length > 0 ? keys : [probeKey])], timeoutMs, true);
-      journal.settle(keys, 'done', performance.now());
+      journal.settle(keys, 'done', clock.now());
       this.#count += keys.length;
       return 'done';
     } catch (error) {
@@ -73,7 +74,7 @@ export class Replayer {
         this.#discard(keys, error);
         return 'done';
       }
-      journal.settle(keys, 'failed', performance.now());
+      journal.settle(keys, 'failed', clock.now());
       return isFromWorkingMaster(error) ? 'refused' : 'failed';
     }
   }
@@ -92,7 +93,7 @@ export class Replayer {
       const { mark } = journal;
       const ranges = journal.ranges();
       await deleteRanges(ranges, this.#options);
-      for (const range of ranges) journal.cleared(range, performance.now(), mark);
+      for (const range of ranges) journal.cleared(range, clock.now(), mark);
       this.#count += ranges.length;
     } catch {
       // The ranges stay in the journal, so the next replay retries them.

@@ -1,0 +1,11 @@
+import { performance } from 'node:perf_hooks';
+import { clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } from 'node:timers';
+
+/**
+ * Timeouts, retries and the journal use real time, because Redis replies no sooner when a test advances its fake timers.
+ * Entries expire by the global `Date` and `performance`, so that a test can expire them.
+ */
+export const clock: Pick<
+  typeof globalThis & typeof performance,
+  'now' | 'setTimeout' | 'clearTimeout' | 'setInterval' | 'clearInterval' | 'setImmediate'
+> = { now: () => performance.now(), setTimeout, clearTimeout, setInterval, clearInterval, setImmediate };
