@@ -31,7 +31,7 @@ export class TempProject {
     const project = new TempProject(await mkdtemp(join(tmpdir(), 'switchmaster-install-')));
     const dependencies = Object.fromEntries(
       packages.map((spec) => {
-        const [name, range = '*'] = spec.split(/(?<=.)@/);
+        const [name, range = '*'] = spec.split(/(?<=.)@(.*)/);
         return [name ?? spec, range];
       }),
     );

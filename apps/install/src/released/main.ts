@@ -1,11 +1,15 @@
-// `pnpm check:released [filter…]` checks the tarballs against the frozen material in `apps/install/released`, and with the
-// lowest and newest version of each peer dependency. Run `pnpm pack:all` first.
+// `pnpm check:released [filter…]` checks the tarballs against the frozen material in `apps/install/released`, with the
+// lowest and newest version of each peer dependency, in test runners, and with `declaration: true`. Run `pnpm pack:all` first.
 
 import { Checks } from '../checks.ts';
+import { expectDeclarations } from './declarations.ts';
 import { checkFrozen } from './frozen.ts';
 import { expectPeers } from './peers.ts';
+import { expectTestRunners } from './test-runners.ts';
 
 const checks = new Checks(process.argv.slice(2));
 await checkFrozen(checks);
 for (const end of ['lowest', 'newest'] as const) await checks.run(`${end} peers`, () => expectPeers(end));
+await checks.run('test runners', expectTestRunners);
+await checks.run('declarations', expectDeclarations);
 checks.assertFiltersMatched();

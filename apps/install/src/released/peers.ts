@@ -9,28 +9,34 @@ import { TempProject } from '../temp-project.ts';
 interface Manifest {
   readonly name: string;
   readonly version: string;
+  readonly exports: object;
   readonly peerDependencies?: Readonly<Record<string, string>>;
 }
 
-const manifests = readdirSync(join(root, 'packages')).map(
+export const manifests: readonly Manifest[] = readdirSync(join(root, 'packages')).map(
   (folder) => JSON.parse(readFileSync(join(root, 'packages', folder, 'package.json'), 'utf8')) as Manifest,
 );
 
+export const peerRanges: ReadonlyMap<string, string> = new Map(
+  manifests
+    .flatMap(({ peerDependencies = {} }) => Object.entries(peerDependencies))
+    .filter(([name]) => !name.startsWith('@switchmaster/')),
+);
+
+export function tarballOf({ name, version }: Manifest): string {
+  return `${name.replace('@', '').replace('/', '-')}-${version}.tgz`;
+}
+
 export async function installTarballs(project: TempProject): Promise<void> {
-  const files = manifests.map(
-    ({ name, version }) => `${name.replace('@', '').replace('/', '-')}-${version}.tgz`,
-  );
+  const files = manifests.map(tarballOf);
   // The other libraries need not accept each other: `pnpm check:install` tests our own ranges with npm's resolver.
   await project.shell(`npm install --legacy-peer-deps "$SWITCHMASTER"/tarballs/{${files.join(',')}}`);
 }
 
 /** Runs every library through connect, failover and close, and the cache through its contract, at one end of its peer range. */
 export async function expectPeers(end: 'lowest' | 'newest'): Promise<void> {
-  const ranges = manifests
-    .flatMap(({ peerDependencies = {} }) => Object.entries(peerDependencies))
-    .filter(([name]) => !name.startsWith('@switchmaster/'));
   const peers: string[] = [];
-  for (const [name, range] of new Map(ranges))
+  for (const [name, range] of peerRanges)
     peers.push(`${name}@${end === 'lowest' ? await lowestOf(name, range) : range}`);
   peers.push(`@nestjs/cache-manager@${end === 'lowest' ? 2 : 12}`);
   await using project = await TempProject.create([...peers, 'reflect-metadata@0.1', 'rxjs@7']);

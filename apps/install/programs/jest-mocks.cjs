@@ -1,0 +1,45 @@
+// A test file for Jest. With each usual mock of ioredis, createRedis() returns the mock, and the real server keeps its data.
+// oxlint-disable vitest/require-mock-type-parameters -- Plain JavaScript.
+
+const deployment = JSON.parse(process.env.DEPLOYMENT);
+const real = new (require('ioredis').Redis)(deployment);
+const mockClass = () => jest.fn(() => ({ flushall: jest.fn() }));
+
+const factories = {
+  'the automatic mock': undefined,
+  'a class': mockClass,
+  'a default export': () => ({ __esModule: true, default: mockClass() }),
+  'a named export': () => ({ Redis: mockClass() }),
+  'a default export beside the real ones': () => ({ ...jest.requireActual('ioredis'), default: mockClass() }),
+  'a named export beside the real ones': () => ({ ...jest.requireActual('ioredis'), Redis: mockClass() }),
+  'ioredis-mock': () => jest.requireActual('ioredis-mock'),
+};
+
+beforeEach(async () => {
+  jest.resetModules();
+  await real.set('data', 'kept');
+});
+afterEach(() => {
+  jest.useRealTimers();
+  jest.restoreAllMocks();
+});
+afterAll(() => real.quit());
+
+test('a spy on the prototype', async () => {
+  jest.spyOn(require('ioredis').Redis.prototype, 'flushall').mockResolvedValue('OK');
+  const redis = require('@switchmaster/ioredis').createRedis(deployment);
+  await redis.flushall();
+  expect(await redis.get('data')).toBe('kept');
+  await redis.quit();
+});
+
+describe.each(Object.keys(factories))('%s', (name) => {
+  test.each(['useRealTimers', 'useFakeTimers'])('after %s()', async (useTimers) => {
+    const warn = jest.spyOn(process, 'emitWarning');
+    jest.doMock('ioredis', factories[name]);
+    jest[useTimers]();
+    await require('@switchmaster/ioredis').createRedis(deployment).flushall();
+    expect(await real.get('data')).toBe('kept');
+    expect(warn).not.toHaveBeenCalled();
+  });
+});
