@@ -66,6 +66,23 @@ describe('a cold start', () => {
     expect(await resolver.master()).toEqual(addressOnly(fakes.master));
   });
 
+  it('does not use a first report that is older than an event', async () => {
+    await using fakes = await startFakes({ sentinels: 1 });
+    const only = at(fakes.sentinels, 0);
+    only.hang('sentinel sentinels');
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
+    const reported: (NodeAddress | undefined)[] = [];
+    resolver.on('topology', () => reported.push(resolver.topology.sentinels[0]?.master));
+    await eventually(() => only.received.some(({ text }) => text.startsWith('SENTINEL SENTINELS')));
+
+    fakes.replica.promote();
+    fakes.announce(fakes.replica);
+    only.resume();
+
+    expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.replica));
+    expect(reported).not.toContainEqual(addressOnly(fakes.master));
+  });
+
   it('follows the highest config epoch once that node confirms its role', async () => {
     await using fakes = await startFakes();
     at(fakes.sentinels, 2).master = addressOnly(fakes.replica);

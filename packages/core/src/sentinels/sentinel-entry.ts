@@ -19,8 +19,11 @@ export interface SentinelEntry {
   error: Error | undefined;
   /** The peers in its last report, by master name. */
   readonly peers: Map<string, readonly Peer[]>;
-  /** The master names with a query in flight. `again`: an event arrived meanwhile, so the query must be repeated. */
-  readonly pendingQueries: Map<string, 'once' | 'again'>;
+  /**
+   * The master names with a query in flight. `again`: an event arrived meanwhile, so the query must be repeated.
+   * `outdated`: that event was also discarded, because the sentinel was not trusted yet.
+   */
+  readonly pendingQueries: Map<string, 'once' | 'again' | 'outdated'>;
   /** Rate limits by master name, because each event triggers a topology update and a query. */
   readonly eventLimiters: Map<string, RateLimiter>;
   /** The master names whose last report was partial. Such servers only emulate Sentinel and publish no events. */

@@ -200,20 +200,20 @@ export class SentinelLinks implements SentinelSet {
     if (name === undefined || notice === undefined || monitored === undefined) return;
     const rateLimitError = countNotice(entry, name);
     if (rateLimitError) return entry.link.drop(rateLimitError);
-    if (!monitored.trusts(entry)) return this.#refresh(entry, name);
+    if (!monitored.trusts(entry)) return this.#refresh(entry, name, 'outdated');
     for (const listener of this.#listenersOf(name))
       listener.observe({ type: 'notice', sentinel: entry.key, notice });
   }
 
-  #refresh(entry: SentinelEntry, name: string): void {
+  #refresh(entry: SentinelEntry, name: string, ifPending: 'again' | 'outdated' = 'again'): void {
     if (entry.state !== 'connected') return;
     if (entry.pendingQueries.has(name)) {
-      entry.pendingQueries.set(name, 'again');
+      if (entry.pendingQueries.get(name) !== 'outdated') entry.pendingQueries.set(name, ifPending);
       return;
     }
     entry.pendingQueries.set(name, 'once');
     void this.#query(entry, name).finally(() => {
-      const again = entry.pendingQueries.get(name) === 'again';
+      const again = entry.pendingQueries.get(name) !== 'once';
       entry.pendingQueries.delete(name);
       this.#names.get(name)?.setRefreshInterval(this.#refreshMs(name));
       if (again && !this.#closed) this.#refresh(entry, name);
@@ -231,6 +231,8 @@ export class SentinelLinks implements SentinelSet {
       if (report.isComplete) entry.incomplete.delete(name);
       else entry.incomplete.add(name);
       this.#discoverPeers(report);
+      // After a stall, the discarded events can be a whole failover, and this report would lead to the old master.
+      if (report.master && entry.pendingQueries.get(name) === 'outdated') return;
       for (const listener of this.#listenersOf(name)) {
         listener.observe({ type: 'report', sentinel: entry.key, report, askedAt });
       }

@@ -15,6 +15,7 @@ import {
   reportsHistory,
   runHistory,
   settled,
+  stage,
   start,
   threeSentinels,
   tick,
@@ -61,6 +62,23 @@ cases('a resolver that starts during a failover', [
       [20, isMaster(A)],
     ],
     actions: ['20 start A', '20 hold failover'],
+  },
+  {
+    title: "holds after a stall, when the leader's events are newer than every report",
+    history: [
+      [0, ...allConnected, ...others, reports('s1', A)],
+      [2000, stage('s1', 'selected', B, 2000), stage('s1', 'promoted', B, 2000), isMaster(A)],
+      [2060, reports('s2', B, 2), isMaster(B)],
+    ],
+    actions: ['2000 start A', '2000 hold failover', '2060 move A→B announcement'],
+  },
+  {
+    title: 'does not hold for a promotion that a later failover has reversed',
+    history: [
+      [0, ...allConnected, stage('s1', 'promoted', B)],
+      [10, ...threeSentinels.map((one) => reports(one, A, 3)), isMaster(A)],
+    ],
+    actions: ['10 start A'],
   },
   {
     title: "waits for the announcement with switchOn 'announcement'",
