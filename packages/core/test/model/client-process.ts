@@ -4,6 +4,8 @@ import type { VirtualClock } from './clock.ts';
 export class ClientProcess {
   /** When the last stop ended, or will end. */
   resumesAt = 0;
+  /** How long the data that is being read may have waited, like `maxEventAgeMs()`. */
+  maxEventAgeMs = 0;
   readonly #clock: VirtualClock;
   readonly #reads: (() => void)[] = [];
   readonly #timers: (() => void)[] = [];
@@ -21,8 +23,10 @@ export class ClientProcess {
     this.#stops.push({ from: this.#clock.now, to: this.resumesAt });
     this.#clock.after(durationMs, () => {
       this.#isStopped = false;
+      this.maxEventAgeMs = durationMs;
       // As with `deadline()` in `clock.ts`, sockets are read before timeouts expire.
       for (const run of [...this.#reads.splice(0), ...this.#timers.splice(0)]) run();
+      this.maxEventAgeMs = 0;
     });
   }
 

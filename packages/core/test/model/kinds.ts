@@ -4,6 +4,7 @@ import { fuzzHistories, runFuzzHistory } from './fuzz-history.ts';
 import { guardHistories, runGuardHistory } from './guard-history.ts';
 import { histories, runHistory } from './history.ts';
 import { interruptedHistories, partitionHistories, runInterruptedHistory } from './interrupted-history.ts';
+import { plannedHistories, runPlannedHistory } from './planned-history.ts';
 import type { Subject } from './resolver.ts';
 import { runStartHistory, startHistories } from './start-history.ts';
 
@@ -23,7 +24,15 @@ export interface Search {
 }
 
 /** The default kinds; see `README.md`. */
-export const kinds = ['sentinel', 'fuzz', 'start', 'eviction', 'interrupted', 'partition'] as const;
+export const kinds = [
+  'sentinel',
+  'fuzz',
+  'planned',
+  'start',
+  'eviction',
+  'interrupted',
+  'partition',
+] as const;
 /** The guard's histories take longer, so they run only on request. */
 export const allKinds: readonly [...typeof kinds, 'guard'] = [...kinds, 'guard'];
 export type Kind = (typeof allKinds)[number];
@@ -39,6 +48,7 @@ export function search(kind: Kind, options: Search): Promise<SearchResult> {
   if (kind === 'eviction') return find(evictionHistories, runEvictionHistory, options);
   if (kind === 'interrupted') return find(interruptedHistories, runInterruptedHistory, options);
   if (kind === 'partition') return find(partitionHistories, runInterruptedHistory, options);
+  if (kind === 'planned') return find(plannedHistories, runPlannedHistory, options);
   if (kind === 'start') return find(startHistories, runStartHistory, options);
   return kind === 'sentinel'
     ? find(histories, runHistory, options)

@@ -9,6 +9,7 @@ describe('the model', () => {
   test.each([
     ['sentinel', isFullRun ? 300 : 100],
     ['fuzz', isFullRun ? 1000 : 300],
+    ['planned', isFullRun ? 500 : 150],
     ['start', isFullRun ? 500 : 150],
     ['eviction', isFullRun ? 200 : 50],
     ['interrupted', isFullRun ? 300 : 100],

@@ -201,6 +201,28 @@ export const mutants: readonly Mutant[] = [
     }),
   },
   {
+    what: 'replies count as safe for 5 ms too long',
+    breaks: 'safeUntil is never late',
+    kind: 'planned',
+    subject: { ...realSubject, safeUntil: (topology) => realSubject.safeUntil(topology) + 5 },
+  },
+  {
+    what: "the leader's distance is ignored",
+    breaks: 'safeUntil is never late',
+    kind: 'planned',
+    subject: withStep((before, observation, now) =>
+      step(before, observation.type === 'report' ? { ...observation, askedAt: now } : observation, now),
+    ),
+  },
+  {
+    what: 'an event that is read after a stall counts as new',
+    breaks: 'safeUntil is never late',
+    kind: 'planned',
+    subject: rewritingObservations((observation) =>
+      observation.type === 'notice' ? { ...observation, lateMs: 0 } : observation,
+    ),
+  },
+  {
     what: 'an early move never expires',
     breaks: 'traffic survives',
     kind: 'interrupted',

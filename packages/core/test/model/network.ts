@@ -9,6 +9,8 @@ export class Network {
   /** Whether messages between sentinels can be lost or duplicated. */
   lossy = false;
   slow = false;
+  /** The limit while the network is not slow. */
+  maxLatencyMs = 12;
   readonly #clock: VirtualClock;
   readonly #random: Random;
   #island: ReadonlySet<string> = new Set();
@@ -45,11 +47,11 @@ export class Network {
   }
 
   latencyMs(): number {
-    return this.#random.between(1, this.slow ? 300 : 12);
+    return this.#random.between(1, this.slow ? 300 : this.maxLatencyMs);
   }
 
-  later(arrive: () => void): void {
-    this.#clock.after(this.latencyMs(), arrive);
+  later(arrive: () => void, distanceMs = 0): void {
+    this.#clock.after(distanceMs + this.latencyMs(), arrive);
   }
 
   /** Sends a message that may be reordered, lost or duplicated. */
@@ -60,8 +62,8 @@ export class Network {
   }
 
   /** One direction of a TCP connection: ordered, without duplicates, and delayed while it is blocked. */
-  stream(isBlocked: () => boolean): Stream {
-    return new Stream(this.#clock, () => this.latencyMs(), isBlocked);
+  stream(isBlocked: () => boolean, distanceMs = 0): Stream {
+    return new Stream(this.#clock, () => distanceMs + this.latencyMs(), isBlocked);
   }
 }
 

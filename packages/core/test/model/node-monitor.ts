@@ -14,7 +14,7 @@ const commandTimeoutMs = 1000;
 const unreachable: Unreachable = { kind: 'unreachable', error: new Error('unreachable') };
 
 export interface MonitorOwner {
-  report(role: NodeRole | Unreachable): void;
+  report(role: NodeRole | Unreachable, roundTripMs: number): void;
   isForeign(role: NodeRole): boolean;
   /** Whether the resolver has a run ID to compare with. Without one, it cannot recognize a foreign node. */
   knowsRunId(): boolean;
@@ -66,6 +66,7 @@ export class ModelNodeMonitor {
     this.#cancel();
     if (this.#pending || this.#closed) return;
     const { clock, network } = this.#world;
+    const { distanceMs } = this.#node;
     const pending = { since: clock.now, isRetry };
     this.#pending = pending;
     this.#pollCount += 1;
@@ -81,10 +82,13 @@ export class ModelNodeMonitor {
             ? unreachable
             : undefined;
       if (role)
-        network.later(() => this.#world.client.read(() => this.#onReply(pending, this.#verify(role))));
+        network.later(
+          () => this.#world.client.read(() => this.#onReply(pending, this.#verify(role))),
+          distanceMs,
+        );
       else clock.after(50, attempt);
     };
-    clock.after(network.latencyMs(), attempt);
+    network.later(attempt, distanceMs);
   }
 
   /** A query in flight is retried once, on a new connection. */
@@ -101,7 +105,7 @@ export class ModelNodeMonitor {
     if (this.#pending !== pending || this.#closed) return;
     this.#pending = undefined;
     this.#failures = role.kind === 'unreachable' ? this.#failures + 1 : 0;
-    this.#owner.report(role);
+    this.#owner.report(role, role.kind === 'unreachable' ? Infinity : this.#world.clock.now - pending.since);
     // The callback may have started another poll, or closed this monitor.
     if (this.#isIdle()) this.#cancel = this.#world.client.after(this.#delayMs(), () => this.#poll());
   }

@@ -1,5 +1,6 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../src/address.ts';
 import { nextDeadline, step } from '../../src/topology/decisions.ts';
+import { safeUntil } from '../../src/topology/holds/safe-until.ts';
 import { admit, identityOf, noMembers } from '../../src/topology/identity/membership.ts';
 import { isForeignNode } from '../../src/topology/identity/node-identity.ts';
 import { isMaster } from '../../src/topology/state/selectors.ts';
@@ -23,6 +24,7 @@ import { linkTimings, SentinelLink, type LinkOwner } from './sentinel-link.ts';
 export interface Subject {
   readonly step: typeof step;
   readonly nextDeadline: typeof nextDeadline;
+  readonly safeUntil: typeof safeUntil;
   readonly admit: typeof admit;
   readonly isForeignNode: typeof isForeignNode;
   readonly followers: (onError: (error: unknown) => void) => Followers;
@@ -31,6 +33,7 @@ export interface Subject {
 export const realSubject: Subject = {
   step,
   nextDeadline,
+  safeUntil,
   admit,
   isForeignNode,
   followers: (onError) => new Followers(onError),
@@ -149,7 +152,7 @@ export class ModelResolver {
 
   #ownerFor(address: NodeAddress): MonitorOwner {
     return {
-      report: (role) => this.observe({ type: 'role', address, role }),
+      report: (role, roundTripMs) => this.observe({ type: 'role', address, role, roundTripMs }),
       isForeign: (role) => this.#subject.isForeignNode(this.topology, address, role),
       knowsRunId: () =>
         isMaster(this.topology, address) ||

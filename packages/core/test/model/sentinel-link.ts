@@ -120,10 +120,11 @@ export class SentinelLink {
     const { network, clock } = this.#world;
     const isBlocked = (): boolean =>
       !network.isOpen(client, this.sentinel.name) || this.sentinel.state !== 'up';
-    const replies = network.stream(isBlocked);
-    const events = this.#resp3 ? replies : network.stream(isBlocked);
+    const stream = (): Stream => network.stream(isBlocked, this.sentinel.distanceMs);
+    const replies = stream();
+    const events = this.#resp3 ? replies : stream();
     const session: LinkState = {
-      ...{ process: this.sentinel.process, requests: network.stream(isBlocked), replies, events },
+      ...{ process: this.sentinel.process, requests: stream(), replies, events },
       subscriber: (channel, payload) =>
         events.push(() => this.#world.client.read(() => this.#notice(session, channel, payload))),
       lastByteAt: clock.now,
@@ -159,7 +160,9 @@ export class SentinelLink {
     if (this.#session !== session) return;
     session.lastByteAt = this.#world.clock.now;
     const [name, notice] = parseNotice(channel, payload) ?? [];
-    if (notice && name === masterName) this.#owner.observe({ type: 'notice', sentinel: this.#key, notice });
+    const lateMs = this.#world.client.maxEventAgeMs;
+    if (notice && name === masterName)
+      this.#owner.observe({ type: 'notice', sentinel: this.#key, notice, lateMs });
   }
 
   #onReport(session: LinkState, report: Report, askedAt: number): void {
@@ -218,6 +221,6 @@ function reportOf(sentinel: Sentinel): Report {
     undemoted: [],
     runIds: [...nodes.values()].map(({ runId }) => runId),
     peers: [...peers.keys()].map((id) => ({ id, address: world.sentinel(id).address })),
-    tickMs: world.timings.tickMs,
+    tickMs: sentinel.tickMs,
   };
 }

@@ -46,6 +46,8 @@ export class Sentinel extends Server {
   failover: Failover | undefined;
   /** When the sentinel last began a failover or voted for another leader. Both delay its next failover. */
   triedAt: number = -Infinity;
+  /** The time from the last tick to the next, which `INFO` reveals as `hz`. */
+  tickMs = 0;
   #odown = false;
   #askedAt = 0;
   #helloAt = 0;
@@ -156,7 +158,8 @@ export class Sentinel extends Server {
 
   #tickAfter(minMs: number): void {
     const { clock, random, timings } = this.world;
-    clock.after(random.between(minMs, timings.tickMs), () => {
+    this.tickMs = random.between(minMs, timings.tickMs);
+    clock.after(this.tickMs, () => {
       if (this.state === 'up') this.#tick();
       this.#tickAfter(timings.minTickMs);
     });

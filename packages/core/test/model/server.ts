@@ -11,6 +11,8 @@ export abstract class Server {
   since = 0;
   /** When the server last stopped replying. */
   silentSince = 0;
+  /** Added to the latency of each message between this server and the client. */
+  distanceMs = 0;
   readonly #unread: (() => void)[] = [];
 
   constructor(world: Deployment, name: string, port: number, host: string = name) {
