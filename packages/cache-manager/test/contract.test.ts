@@ -143,6 +143,15 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
     expect(listed).toEqual(new Map(entries));
   });
 
+  it('iterates over the namespace that is passed', async () => {
+    const store = await open({ namespace: 'own' });
+    await store.set('a', '1');
+    await redis.set(`${prefix}other::b`, '2');
+    const listed: [string, string][] = [];
+    for await (const entry of store.iterator('other')) listed.push(entry);
+    expect(listed).toEqual([['b', '2']]);
+  });
+
   it('lists the keys that match a pattern', async () => {
     const store = await open({ namespace: 'a?' });
     await redis.set(`${prefix}ab::user:1`, 'foreign');

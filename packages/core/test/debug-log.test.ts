@@ -50,6 +50,13 @@ test('NODE_DEBUG=switchmaster prints each decision with its reason, and no argum
   expect(lines.map((line) => line.replace(/^SWITCHMASTER \S+ \S+Z /, ''))).toEqual(rows.map((row) => row[2]));
 });
 
+test('a diagnosis is printed only when it changes', async () => {
+  const demotion = await bundleProgram('packages/core/test/programs/demoted-master.ts');
+  const env = { ...process.env, NODE_DEBUG: 'switchmaster' };
+  const { stderr } = await promisify(execFile)(process.execPath, [demotion], { env });
+  expect(stderr.match(/\w*available mymaster/g)).toEqual(['unavailable mymaster', 'available mymaster']);
+});
+
 test('nothing is printed otherwise', async () => {
   expect(await stderrWith('other')).toBe('');
 });

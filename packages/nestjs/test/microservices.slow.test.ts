@@ -147,6 +147,19 @@ test('stays subscribed to the reply channel between requests', async () => {
   expect(await master.command('INFO', 'commandstats')).not.toContain('cmdstat_unsubscribe');
 });
 
+test('forgets a request that is answered or canceled', async () => {
+  await cluster.settled();
+  await using running = await run(cluster);
+  const callbacks = Reflect.get(running.proxy, 'routingMap') as ReadonlyMap<string, unknown>;
+  expect(await double(running.proxy, 1)).toBe(2);
+  expect(callbacks.size).toBe(0);
+
+  const request = running.proxy.send('unanswered', 1).subscribe();
+  await eventually(() => expect(callbacks.size).toBe(1));
+  request.unsubscribe();
+  expect(callbacks.size).toBe(0);
+});
+
 test('keeps at most 1,000 idle reply channels, and subscribes again to one that it has left', async () => {
   const master = await cluster.settled();
   await using running = await run(cluster);

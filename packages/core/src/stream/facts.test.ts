@@ -1,16 +1,20 @@
 import { EventEmitter } from 'node:events';
-import { expect, test } from 'vitest';
-import { now } from '../clock.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import * as clock from '../clock.ts';
 import type { Moves } from '../engine/events.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { FailoverPhases } from '../topology/state/topology.ts';
-import { factsOf } from './facts.ts';
+import { factsOf, remainingPublishDelayMs } from './facts.ts';
+
+function resolverAfter(phases: FailoverPhases): Resolver {
+  const resolver = new EventEmitter();
+  factsOf(resolver as unknown as Resolver);
+  resolver.emit('switch', { from: { host: 'a', port: 6379 }, to: { host: 'b', port: 6379 }, phases });
+  return resolver as unknown as Resolver;
+}
 
 function plannedAfter(phases: FailoverPhases): Moves['planned'] {
-  const resolver = new EventEmitter();
-  const facts = factsOf(resolver as unknown as Resolver);
-  resolver.emit('switch', { from: { host: 'a', port: 6379 }, to: { host: 'b', port: 6379 }, phases });
-  return facts.moves().planned;
+  return factsOf(resolverAfter(phases)).moves().planned;
 }
 
 test.each([
@@ -22,8 +26,22 @@ test.each([
 });
 
 test('a move without phases, as from a custom resolver, begins when it is reported', () => {
-  const start = now();
+  const start = clock.now();
   const planned = plannedAfter({});
   expect(planned?.movedAt).toBeGreaterThanOrEqual(start);
   expect(planned?.beganAt).toBe(planned?.movedAt);
+});
+
+test('only a planned move delays the messages of its resolver, and of the process', () => {
+  // These times are in the past, because later tests share the last planned move.
+  const now = vi.spyOn(clock, 'now').mockReturnValue(-1000);
+  onTestFinished(() => now.mockRestore());
+  const planned = resolverAfter({});
+  now.mockReturnValue(-900);
+  const crashed = resolverAfter({ downAt: -950 });
+  const delays = (): number[] => [planned, crashed, undefined].map((one) => remainingPublishDelayMs(one));
+
+  expect(delays()).toEqual([150, 0, 150]);
+  now.mockReturnValue(-700);
+  expect(delays()).toEqual([0, 0, 0]);
 });
