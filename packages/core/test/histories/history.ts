@@ -308,11 +308,19 @@ interface Case {
   readonly settings?: Partial<Settings>;
 }
 
-export function cases(rule: string, table: readonly Case[]): void {
+/** These actions follow most moves, so a table lists them only if it names them in `including`. */
+const optionalActions = ['stale', 'loss'] as const;
+
+interface CaseOptions {
+  readonly including?: readonly (typeof optionalActions)[number][];
+}
+
+export function cases(rule: string, table: readonly Case[], { including = [] }: CaseOptions = {}): void {
+  const ignored = optionalActions.filter((what) => !including.includes(what));
   describe(rule, () => {
     test.each(table)('$title', ({ history, settings, actions }) => {
       const actual = runHistory(history, settings).actions.filter((action) =>
-        ['stale', 'loss'].every((what) => rule.includes(what) || !action.includes(what)),
+        ignored.every((what) => action.split(' ')[1] !== what),
       );
       expect(actual).toEqual(actions);
     });

@@ -102,20 +102,24 @@ const silent: History = [
   ],
 ];
 
-cases('with nodes that do not report their role (no stale-master events)', [
-  { title: 'the sentinels decide which node is the master', history: silent, actions: [start] },
-  {
-    title: 'a failover is followed at the announcement, not at the promotion',
-    history: [
-      ...silent,
-      [100, stage('s1', 'selected', B), stage('s1', 'waiting', B), master(B, 'nothing')],
-      [300, reports('s1', B, 2), master(B, 'nothing')],
-      [400, reports('s2', B, 2), master(B, 'nothing')],
-      [500, master(A, 'nothing')],
-    ],
-    actions: [start, '100 hold failover', '400 move A→B announcement'],
-  },
-]);
+cases(
+  'with nodes that do not report their role',
+  [
+    { title: 'the sentinels decide which node is the master', history: silent, actions: [start] },
+    {
+      title: 'a failover is followed at the announcement, not at the promotion',
+      history: [
+        ...silent,
+        [100, stage('s1', 'selected', B), stage('s1', 'waiting', B), master(B, 'nothing')],
+        [300, reports('s1', B, 2), master(B, 'nothing')],
+        [400, reports('s2', B, 2), master(B, 'nothing')],
+        [500, master(A, 'nothing')],
+      ],
+      actions: [start, '100 hold failover', '400 move A→B announcement'],
+    },
+  ],
+  { including: ['stale'] },
+);
 
 cases('with sentinels that send no events', [
   {

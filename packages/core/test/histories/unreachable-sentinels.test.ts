@@ -24,33 +24,37 @@ import {
   type ObservationAt,
 } from './history.ts';
 
-cases('stale masters', [
-  {
-    title: 'the old master is reported for as long as it has the role master',
-    history: [
-      ...promoted,
-      announcement,
-      [1200, isMaster(A)],
-      [2200, isMaster(A)],
-      [3200, isReplicaOf(A, B)],
-      [4200, isMaster(A)],
-    ],
-    actions: [...promotedChanges, '1200 stale A', '2200 stale A'],
-  },
-  {
-    title: 'an unreachable old master is polled for a minute',
-    history: [
-      ...promoted,
-      announcement,
-      [1200, isDown(A)],
-      [60_170, isDown(A)],
-      [60_171, isMaster(A)],
-      [70_000, isDown(A)],
-      [70_001, isMaster(A)],
-    ],
-    actions: [...promotedChanges, '60171 stale A'],
-  },
-]);
+cases(
+  'stale masters',
+  [
+    {
+      title: 'the old master is reported for as long as it has the role master',
+      history: [
+        ...promoted,
+        announcement,
+        [1200, isMaster(A)],
+        [2200, isMaster(A)],
+        [3200, isReplicaOf(A, B)],
+        [4200, isMaster(A)],
+      ],
+      actions: [...promotedChanges, '1200 stale A', '2200 stale A'],
+    },
+    {
+      title: 'an unreachable old master is polled for a minute',
+      history: [
+        ...promoted,
+        announcement,
+        [1200, isDown(A)],
+        [60_170, isDown(A)],
+        [60_171, isMaster(A)],
+        [70_000, isDown(A)],
+        [70_001, isMaster(A)],
+      ],
+      actions: [...promotedChanges, '60171 stale A'],
+    },
+  ],
+  { including: ['stale'] },
+);
 
 cases('with no sentinel reachable', [
   {
