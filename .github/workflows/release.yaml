@@ -9,18 +9,24 @@ concurrency: release
 
 jobs:
   check:
+    name: check (${{ matrix.group }})
     runs-on: ubuntu-latest
     # `.ci/run` installs servers and a browser from Debian.
     container: { image: 'node:20-bookworm', options: --init }
     timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        group: [static, tests, faults, packaging]
     steps:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: node scripts/check-release.mjs --before-version
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.group }}
 
+  # This job can publish, so its actions are pinned by commit, and pnpm by version.
   release:
     needs: check
     permissions:
@@ -30,16 +36,16 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262 # v4.4.0
+      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
         with:
           node-version: 24
-      - run: npx --yes pnpm@12 install
+      - run: npx --yes pnpm@12.31.0 install
       # Opens a pull request while there are changesets; publishes once it is merged.
-      - uses: changesets/action@v1
+      - uses: changesets/action@a45c4d594aa4e2c509dc14a9f2b3b67ba3780d0d # v1.9.0
         with:
-          version: npx --yes pnpm@12 run version
-          publish: npx --yes pnpm@12 run release
+          version: npx --yes pnpm@12.31.0 run version
+          publish: npx --yes pnpm@12.31.0 run release
         env:
           GITHUB_TOKEN: ${{ github.token }}
           NPM_CONFIG_PROVENANCE: 'true'
