@@ -37,11 +37,17 @@ async function failAfter(...args: Parameters<typeof switchOver>): Promise<string
   return stdout;
 }
 
-test.concurrent('a switchover waits for a new master that is busy', async () => {
+test.concurrent('a switchover waits for a busy new master, and restores the priorities meanwhile', async () => {
   await using cluster = await start(30_000);
-  const { exitCode, stdout } = await switchOver(cluster, 'announce', async (node) => {
-    await node.command('CLIENT', 'PAUSE', 5000, 'ALL');
+  const { exitCode, stdout } = await switchOver(cluster, 'announce', async (promoted) => {
+    await cluster.freeze(promoted);
+    for (const node of cluster.nodes.filter((one) => one !== promoted))
+      await eventually(async () =>
+        expect(await node.command('CONFIG', 'GET', 'replica-priority')).toContain('100'),
+      );
+    await cluster.thaw(promoted);
   });
+  expect(stdout).toContain('100 → 1000100');
   expect(stdout).toContain('No acknowledged write was lost');
   expect(exitCode).toBe(0);
 });

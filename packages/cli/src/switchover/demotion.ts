@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { restoreSettings } from './overrides.ts';
 import { demotionDeadline } from './pause.ts';
 import { assertNoRestart, recoveryHint } from './restart.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
-import { pollUntil } from './poll.ts';
+import { FatalError, pollUntil } from './poll.ts';
 import { type NodeAddress, ReplyError } from '@switchmaster/core';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 
@@ -35,10 +36,9 @@ export async function rewriteConfig(connection: ReconnectingConnection): Promise
  */
 const clientsLeaveMs = 300;
 
-/** The new master may only be busy. But a wait beyond `down-after-milliseconds` would delay the failover of a dead one. */
-function runIdTimeoutMs({ plan }: SwitchoverContext): number {
-  return Math.min(10_000, Math.max(2000, plan.downAfterMs));
-}
+/** The wait for the new master lasts for `down-after-milliseconds`, within these limits. */
+const minWaitMs = 2000;
+const maxWaitMs = 10_000;
 
 export async function demote(context: SwitchoverContext): Promise<string> {
   const { master, candidate, progress } = context;
@@ -56,13 +56,24 @@ export async function demote(context: SwitchoverContext): Promise<string> {
 
 /** A demoted master copies whatever the new one has. One that does not respond may be about to restart empty. */
 async function checkNewMaster(context: SwitchoverContext): Promise<void> {
-  const { master, candidate, progress } = context;
-  const deadline = performance.now() + runIdTimeoutMs(context);
+  const { master, candidate, progress, plan } = context;
+  const startedAt = performance.now();
+  const waitForReply = (ms: number): Promise<unknown> =>
+    pollUntil(() => assertNoRestart(context), {
+      deadline: startedAt + ms,
+      intervalMs: 20,
+      what: candidate.label,
+    });
   try {
-    await pollUntil(() => assertNoRestart(context), { deadline, intervalMs: 20, what: candidate.label });
+    await waitForReply(minWaitMs).catch(async (error: unknown) => {
+      // Otherwise the blocked writes would be acknowledged when the pause expires, and lost in a later demotion.
+      await master.transaction(...killClients).catch(() => {});
+      if (error instanceof FatalError || plan.downAfterMs <= minWaitMs) throw error;
+      // It may only be busy. If it is dead, the temporary priorities would make the sentinels select the paused old master.
+      await restoreSettings(context).catch(() => {});
+      await waitForReply(Math.min(plan.downAfterMs, maxWaitMs));
+    });
   } catch (error) {
-    // Otherwise the blocked writes would be acknowledged when the pause expires, and lost in a later demotion.
-    await master.transaction(...killClients).catch(() => {});
     progress.isDemotionSkipped = true;
     throw new Error(`${(error as Error).message}. ${recoveryHint(context)}`, { cause: error });
   }
