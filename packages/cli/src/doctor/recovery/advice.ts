@@ -170,7 +170,7 @@ function confirmationQuestions(
 function startNewerFirst(snapshot: Snapshot, newer: readonly NodeSnapshot[], target: NodeSnapshot): string {
   const address = formatAddress(target.address);
   const reason = `${list(addressesOf(newer))} may have newer data than ${address}`;
-  return `Recover the newest data first: ${reason}. ${startOrder(snapshot, newer)} As a last resort, promote ${address}.`;
+  return `Recover the newest data first: ${reason}. But nodes that you shut down to keep the data of ${address} must stay stopped. ${startOrder(snapshot, newer)} As a last resort, promote ${address}.`;
 }
 
 function withoutReplica(snapshot: Snapshot): string {
@@ -194,7 +194,7 @@ function startOrder(snapshot: Snapshot, nodes: readonly NodeSnapshot[]): string 
   const replicas = nodes.filter((node) => node !== masterOf(snapshot) && isUnresponsive(node));
   const steps = [
     master &&
-      `If the master ${formatAddress(master.address)} has an append-only file with all its data, start it. If it has no such file, has lost data, or was shut down to protect a replica, keep it stopped: its replicas would replace their data with its own.`,
+      `If the master ${formatAddress(master.address)} has an append-only file with all its data, start it. If it has no such file, or has lost data, keep it stopped: its replicas would replace their data with its own.`,
     replicas.length > 0 &&
       `${master ? 'In that case, run' : 'Run'} "switchmaster pause", so that the sentinels do not promote too early, and start the ${plural(replicas, 'replica', 'replicas')} ${list(addressesOf(replicas))}.`,
     'Then run the doctor again.',

@@ -63,6 +63,7 @@ const online = new Map(Object.entries({ ip: '10.0.0.3', port: '6379', state: 'on
 it('a replica that has synchronized is stopped too, and repair still fails', () => {
   const finding = restartFinding(restarted(5, {}, { replicas: [online] }));
   expect(finding?.todo).toContain('SHUTDOWN NOW at 10.0.0.1:6379 and 10.0.0.3:6379, and');
+  expect(finding?.todo).toContain('Keep each of those nodes stopped until 10.0.0.2:6379 is promoted');
 });
 
 it('no failover is offered once another replica has copied the master', () => {

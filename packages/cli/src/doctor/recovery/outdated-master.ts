@@ -53,7 +53,7 @@ export function howToKeep(snapshot: Snapshot, replica: NodeSnapshot): string {
   const failover = copies.length > 0 ? undefined : forcedFailover(snapshot, replica);
   return [
     `To keep the data of ${formatAddress(replica.address)} and discard the master's, run ${formatSteps(shutdown)}, and run the doctor again.`,
-    'Keep the master stopped until a replica is promoted, even if it has an append-only file.',
+    `Keep ${copies.length > 0 ? 'each of those nodes' : 'the master'} stopped until ${formatAddress(replica.address)} is promoted, even if it has an append-only file.`,
     'Do not use SIGTERM or "systemctl stop": since Redis 7, the master then synchronizes its replicas first.',
     'If a supervisor such as systemd or Kubernetes would restart the master,',
     failover ? `leave it running, and run ${formatSteps(failover)}.` : 'turn that off first.',
