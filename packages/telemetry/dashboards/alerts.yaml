@@ -39,7 +39,7 @@ groups:
           unless avg without (instance, pod, container, endpoint, master_address, phase, reason) (
             (switchmaster_lost_bytes == bool 0) and ignoring (reason) switchmaster_switches_total{reason!="discovery"} > 0
           ) > 0.5
-        for: 1m
+        for: 30s
         labels: { severity: warning }
         annotations:
           summary: 'A recent failover of {{ $labels.master_name }} may have lost writes: the old master had {{ $value | humanize }}B that the new master lacks.'

@@ -93,15 +93,11 @@ describe.runIf(hasPromtool).each([15, 60])('at a scrape interval of %i s', (ever
     expect(checkAlert('RedisWritesLost', 8, firing, { few: [136, 0, 0].map(losing) })).toContain('SUCCESS');
   });
 
-  test.each([5, 6])(
-    'RedisWritesLost waits for the scrapes of the other processes, at minute %i',
-    (minute) => {
-      const late = { ...losing(0), [switches]: { 0: 0, 6: 1 } };
-      expect(checkAlert('RedisWritesLost', minute, {}, { few: [losing(136), late, late] })).toContain(
-        'SUCCESS',
-      );
-    },
-  );
+  test('RedisWritesLost waits 30 s for the scrapes of the other processes', () => {
+    const late = { ...losing(0), [switches]: { 0: 0, 5.5: 1 } };
+    expect(checkAlert('RedisWritesLost', 5.25, {}, { few: [losing(136), late, late] })).toContain('SUCCESS');
+    expect(checkAlert('RedisWritesLost', 5.5, { all: [losing(136)] }, {})).toContain('SUCCESS');
+  });
 
   test('RedisStaleMaster does not fire again when a process restarts', () => {
     const witness = { switchmaster_stale_master_seconds: { 0: 0, 1: 20 } };
@@ -124,7 +120,7 @@ describe.runIf(hasPromtool).each([15, 60])('at a scrape interval of %i s', (ever
     );
     const check = {
       expr: `count by (job) (ALERTS{alertname="${alert}",alertstate="firing"})`,
-      eval_time: `${minute}m`,
+      eval_time: `${minute * 60}s`,
       exp_samples: Object.keys(firing).map((job) => ({ labels: `{job="${job}"}`, value: 1 })),
     };
     return runPromtool({ interval: `${everySeconds}s`, input_series, promql_expr_test: [check] });
