@@ -45,9 +45,9 @@ data:
         # A restarted replica has no replication offset, so Sentinel cannot tell which one has the latest data.
         left=$((${deadline:=$(($(date +%s) + 300))} - $(date +%s)))
         [ $left -gt 0 ] || { echo "Starting without the master $master. A failover can now lose writes." && break; }
-        echo "Waiting up to $left s for the master $master, which may have newer data. Start that pod. If its data is lost, run in the replica that stopped last: touch /data/start-now"
+        echo "Waiting up to $left s for the master $master, which may have newer data. Start that pod. If its data is lost, run in the replica with data that stopped last: touch /data/start-now"
       else
-        echo "This node is empty, and must not be promoted. Waiting for the master $master. Start that pod. If its data is lost, run in the replica with the latest data: touch /data/start-now"
+        echo "This node is empty, and must not be promoted. Waiting for the master $master. Start that pod. If its data is lost, run in the replica with data that stopped last: touch /data/start-now"
       fi
       sleep 1
     done
