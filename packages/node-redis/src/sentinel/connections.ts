@@ -67,7 +67,7 @@ export class Connections {
     if (!subscriber) return undefined;
     this.#subscriber = undefined;
     this.#all.delete(subscriber);
-    subscriber.sendWaiting();
+    subscriber.flush();
     return subscriber.client;
   }
 

@@ -29,7 +29,7 @@ export class NodeConnection {
     let wasReady = false;
     ownEvents(client).on('ready', () => {
       wasReady = true;
-      this.sendWaiting();
+      this.#sendWaiting();
     });
     ownEvents(client).on('error', (error: Error) => {
       this.#lastError = error;
@@ -65,13 +65,14 @@ export class NodeConnection {
     return this.run(() => Promise.resolve());
   }
 
-  sendWaiting(): void {
-    this.#stopTimer();
-    this.#waiting.send();
+  /** Puts every waiting call into node-redis' own queue, even without a connection. */
+  flush(): void {
+    this.#sendWaiting();
+    linkOf(this.client)?.resender.flush();
   }
 
   async close(): Promise<void> {
-    this.sendWaiting();
+    this.#sendWaiting();
     if (this.client.isOpen) await this.client.close();
   }
 
@@ -84,6 +85,11 @@ export class NodeConnection {
     const { diagnose, masterTimeoutMs } = this.#options;
     const fallback = new Error(`The master did not complete the handshake within ${masterTimeoutMs} ms.`);
     this.#rejectWaiting(diagnose() ?? this.#lastError ?? fallback);
+  }
+
+  #sendWaiting(): void {
+    this.#stopTimer();
+    this.#waiting.send();
   }
 
   #rejectWaiting(reason: unknown): void {

@@ -16,10 +16,15 @@ export function transferMethods(backend: Backend): object {
     },
     async _adoptPubSubListeners(listeners: Listeners): Promise<void> {
       const used = Object.entries(listeners).filter(([, channels]) => channels.size > 0);
-      if (used.length === 0) return;
-      await backend.runOnSubscriber([], (client) =>
-        Promise.all(used.map((args) => invoke(client, 'extendPubSubListeners', args))),
-      );
+      if (used.length === 0 || !backend.isOpen) return;
+      // Do not wait for the connection. The client must keep the listeners, however long it takes to connect.
+      const { client } = backend.connections.subscriber(false);
+      try {
+        await Promise.all(used.map((args) => invoke(client, 'extendPubSubListeners', args)));
+      } catch (error) {
+        // A closed client has passed its listeners on in another switch.
+        if (client.isOpen) throw error;
+      }
     },
   };
 }
