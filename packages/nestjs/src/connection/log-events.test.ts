@@ -6,21 +6,38 @@ import { RateLimitedLogger } from './rate-limited-logger.ts';
 const from = { host: '10.0.0.1', port: 6379 };
 const to = { host: '10.0.0.2', port: 6379 };
 
-function linesFor(type: string, event: object): string[] {
+function linesFor(...events: [type: string, event: object][]): string[] {
   const lines: string[] = [];
   const write = (line: string): void => void lines.push(line);
-  const resolver = Object.assign(new EventEmitter(), { topology: { master: to } });
+  const resolver = Object.assign(new EventEmitter(), { name: 'mymaster', topology: {} });
   logEvents(resolver as never, new RateLimitedLogger({ log: write, warn: write, error: write }));
-  resolver.emit(type, { name: 'mymaster', ...event });
+  for (const [type, event] of events) resolver.emit(type, { name: 'mymaster', ...event });
   return lines;
 }
 
 test('a loss is logged as it was measured', () => {
-  expect(linesFor('loss', { from, to, bytes: 111, final: true })).toEqual([
+  expect(linesFor(['loss', { from, to, bytes: 111, final: true }])).toEqual([
     'mymaster: the old master 10.0.0.1:6379 has 111 bytes that the new master lacks, so writes may have been lost',
   ]);
 });
 
-test('the end of a minority is not logged if its start was not', () => {
-  expect(linesFor('minority', { minority: false, reachable: 2, known: 3 })).toEqual([]);
+test.each([
+  ['connecting', []],
+  [
+    'lost',
+    [
+      'mymaster: a majority of the sentinels is unreachable, so the known master may be outdated',
+      'mymaster: 2 of 3 sentinels are reachable again',
+    ],
+  ],
+])('a minority at startup, with two sentinels still %s when the master is found', (state, lines) => {
+  const sentinels = [{ state: 'connected' }, { state }, { state }];
+  expect(
+    linesFor(
+      ['minority', { minority: true, reachable: 0, known: 3 }],
+      ['topology', { master: to, sentinels }],
+      ['topology', { master: to, sentinels }],
+      ['minority', { minority: false, reachable: 2, known: 3 }],
+    ),
+  ).toEqual(lines);
 });

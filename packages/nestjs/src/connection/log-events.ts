@@ -35,7 +35,6 @@ const releaseCauses: Readonly<Record<ReleaseReason, string>> = {
 
 /** Logs a resolver's events. Returns a function that stops the logging. */
 export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => void {
-  let isMinorityLogged = false;
   const unsubscribe = [
     resolver.on('hold', ({ name, reason, master }) => {
       log.write(
@@ -45,14 +44,7 @@ export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => voi
     }),
     resolver.on('switch', (event) => log.write('log', formatSwitch(event))),
     resolver.on('release', (event) => log.write('log', formatRelease(event))),
-    resolver.on('minority', ({ name, minority, reachable, known }) => {
-      // A slow start delays the first connections. An outage at startup is logged as an `error`.
-      if (!resolver.topology.master || minority === isMinorityLogged) return;
-      isMinorityLogged = minority;
-      const seen = `${reachable} of ${known} sentinels are reachable`;
-      if (minority) log.write('warn', `${name}: only ${seen}, so the known master may be outdated`);
-      else log.write('log', `${name}: ${seen} again`);
-    }),
+    ...logMinority(resolver, log),
     resolver.on('stale-master', ({ name, address, master }) => {
       const text = `${name}: ${formatAddress(address)} still reports the master role, but the master is ${formatAddress(master)}. Writes that other clients send to it will be lost.`;
       log.limited('warn', `stale-master ${formatAddress(address)}`, text);
@@ -64,6 +56,27 @@ export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => voi
     resolver.on('error', (error) => log.limited('error', error.code, `${error.code}: ${error.message}`)),
   ];
   return () => unsubscribe.forEach((off) => off());
+}
+
+/** A slow start looks like a minority. One that begins before a master is known is logged only if it outlasts that. */
+function logMinority(resolver: Resolver, log: RateLimitedLogger): (() => void)[] {
+  let state: 'none' | 'deferred' | 'logged' = 'none';
+  const warn = (problem: string): void => {
+    state = 'logged';
+    log.write('warn', `${resolver.name}: ${problem}, so the known master may be outdated`);
+  };
+  return [
+    resolver.on('minority', ({ name, minority, reachable, known }) => {
+      const seen = `${reachable} of ${known} sentinels are reachable`;
+      if (!minority && state === 'logged') log.write('log', `${name}: ${seen} again`);
+      state = minority ? 'deferred' : 'none';
+      if (minority && resolver.topology.master) warn(`only ${seen}`);
+    }),
+    resolver.on('topology', ({ master, sentinels }) => {
+      if (state === 'deferred' && master && sentinels.some((one) => one.state === 'lost'))
+        warn(holdCauses.minority);
+    }),
+  ];
 }
 
 function formatSwitch({ name, from, to, reason, phases }: SwitchEvent): string {
