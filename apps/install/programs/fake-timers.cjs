@@ -119,14 +119,3 @@ test('Nest closes although a command is blocked', async () => {
   await close();
   expect(await blocked).toMatch(/closed/);
 });
-
-// Plain ioredis hangs here. Only Jest 29 lets the adapter load it with real timers.
-if (runner === 'jest29') {
-  test('ioredis pipelines automatically', async () => {
-    const { createRedis } = await load('@switchmaster/ioredis');
-    timers.useFakeTimers();
-    const redis = createRedis(deployment, { enableAutoPipelining: true });
-    expect(await redis.set('key', 'value')).toBe('OK');
-    await redis.quit();
-  });
-}

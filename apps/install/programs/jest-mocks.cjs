@@ -3,6 +3,7 @@
 
 const deployment = JSON.parse(process.env.DEPLOYMENT);
 const real = new (require('ioredis').Redis)(deployment);
+const timerModes = ['useRealTimers', 'useFakeTimers'];
 const mockClass = () => jest.fn(() => ({ flushall: jest.fn() }));
 
 const factories = {
@@ -25,7 +26,8 @@ afterEach(() => {
 });
 afterAll(() => real.quit());
 
-test('a spy on the prototype', async () => {
+test.each(timerModes)('a spy on the prototype, after %s()', async (useTimers) => {
+  jest[useTimers]();
   jest.spyOn(require('ioredis').Redis.prototype, 'flushall').mockResolvedValue('OK');
   const redis = require('@switchmaster/ioredis').createRedis(deployment);
   await redis.flushall();
@@ -34,7 +36,7 @@ test('a spy on the prototype', async () => {
 });
 
 describe.each(Object.keys(factories))('%s', (name) => {
-  test.each(['useRealTimers', 'useFakeTimers'])('after %s()', async (useTimers) => {
+  test.each(timerModes)('after %s()', async (useTimers) => {
     const warn = jest.spyOn(process, 'emitWarning');
     jest.doMock('ioredis', factories[name]);
     jest[useTimers]();
@@ -42,4 +44,13 @@ describe.each(Object.keys(factories))('%s', (name) => {
     expect(await real.get('data')).toBe('kept');
     expect(warn).not.toHaveBeenCalled();
   });
+});
+
+test("Nest's driver does not wait for the events of a mock", async () => {
+  jest.doMock('ioredis', () => jest.createMockFromModule('ioredis'));
+  const driver = require('@switchmaster/nestjs/ioredis').ioredis();
+  const client = driver.create(deployment);
+  await driver.connect(client);
+  await driver.close(client);
+  expect(client.disconnect).toHaveBeenCalled();
 });

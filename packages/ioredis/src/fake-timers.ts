@@ -2,7 +2,7 @@
 import type { Duplex } from 'node:stream';
 import { setImmediate } from 'node:timers';
 
-export function isNextTickFake(): boolean {
+function isNextTickFake(): boolean {
   return 'clock' in Reflect.get(process, 'nextTick');
 }
 
