@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { restoreSettings } from './overrides.ts';
+import { restoreSettings, rewriteConfig } from './overrides.ts';
 import { demotionDeadline } from './pause.ts';
 import { assertNoRestart, recoveryHint } from './restart.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
 import { FatalError, pollUntil } from './poll.ts';
-import { type NodeAddress, ReplyError } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 
 const killClients = ['normal', 'pubsub'].map((type) => ['CLIENT', 'KILL', 'TYPE', type]);
@@ -21,13 +21,6 @@ export async function demoteAndKillClients(
 ): Promise<void> {
   await connection.transaction(['REPLICAOF', host, port], ...killClients);
   await rewriteConfig(connection);
-}
-
-/** Persists the role, as Sentinel does. It is not an error if the node has no config file or the ACL forbids it. */
-export async function rewriteConfig(connection: ReconnectingConnection): Promise<void> {
-  await connection.request('CONFIG', 'REWRITE').catch((error: unknown) => {
-    if (!(error instanceof ReplyError)) throw error;
-  });
 }
 
 /**

@@ -4,7 +4,6 @@ import { currentDownAfter, overrideDownAfter, queryMaster, setDownAfter } from '
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { toRows } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
-import { rewriteConfig } from './demotion.ts';
 import type { PriorityOverride } from './plan.ts';
 import { pollUntil } from './poll.ts';
 import { pingPeriodSetting } from './temporary-settings.ts';
@@ -75,6 +74,13 @@ async function restorePings({ master, progress }: SwitchoverContext): Promise<vo
   if (progress.replacedPingPeriod === undefined) return;
   await master.request('CONFIG', 'SET', pingPeriodSetting, progress.replacedPingPeriod);
   if (progress.promotedAt !== undefined) await rewriteConfig(master);
+}
+
+/** Persists the role and the settings. It is not an error if the node has no config file or the ACL forbids it. */
+export async function rewriteConfig(connection: ReconnectingConnection): Promise<void> {
+  await connection.request('CONFIG', 'REWRITE').catch((error: unknown) => {
+    if (!(error instanceof ReplyError)) throw error;
+  });
 }
 
 async function setPriority(node: ReconnectingConnection, priority: number): Promise<void> {
