@@ -89,7 +89,7 @@ test('the lock of durable.md waits for the replicas, and keeps its owner when th
     from: import.meta.url,
     sentinels: own.sentinels,
     without: 'await redis.quit();',
-    append: "redis.on('error', () => {}); export { redis, withLock };",
+    append: 'export { redis, withLock };',
   });
   const { redis, withLock } = exports as {
     redis: Redis;
