@@ -80,6 +80,22 @@ describe.concurrent('a switchover fails if the new master', () => {
     await expect(client.command('PING')).rejects.toThrow(/closed/);
   });
 
+  test('is replaced while it is busy', async () => {
+    await using cluster = await start(30_000);
+    const old = await cluster.master();
+    const output = await failAfter(cluster, 'announce', async (promoted) => {
+      await cluster.freeze(promoted);
+      // The hello message of a leader that has promoted the third node, because the time of a real election varies.
+      const { host, port } = cluster.nodes.find((node) => node !== old && node !== promoted) as ClusterNode;
+      const [leader] = cluster.sentinels;
+      const id = (await cluster.sentinelCommand(0, 'SENTINEL', 'MYID')) as string;
+      const hello = [leader?.host, leader?.port, id, 99, cluster.name, host, port, 99].join();
+      await cluster.sentinelCommand(2, 'PUBLISH', '__sentinel__:hello', hello);
+      await cluster.thaw(promoted);
+    });
+    expect(output).toMatch(/✗ verify.*in another failover/);
+  });
+
   test('restarts after the demotion', async () => {
     await using cluster = await start();
     const output = await failAfter(cluster, 'demote', (node) => cluster.restart(node));

@@ -34,7 +34,14 @@ export async function awaitAnnouncement(context: SwitchoverContext): Promise<str
   }
 }
 
-type ReportedMaster = 'new' | 'old' | 'unreachable';
+/** Throws if another failover has replaced the new master. Some sentinels may still report the old one. */
+export async function assertNotReplaced(context: SwitchoverContext): Promise<void> {
+  const all = await Promise.all(context.sentinels.map((sentinel) => queryReportedMaster(sentinel, context)));
+  if (all.includes('other') || (all.includes('old') && !all.includes('new')))
+    throw new Error(`the sentinels have replaced ${context.candidate.label} in another failover`);
+}
+
+type ReportedMaster = 'new' | 'old' | 'other' | 'unreachable';
 
 async function queryReportedMaster(
   sentinel: ReconnectingConnection,
@@ -44,7 +51,8 @@ async function queryReportedMaster(
     const reply = await sentinel.request('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', plan.name);
     const [host, port] = toStrings(reply);
     const reported = toAddress(host, port);
-    return reported && sameAddress(reported, plan.candidate) ? 'new' : 'old';
+    if (!reported || sameAddress(reported, plan.master)) return 'old';
+    return sameAddress(reported, plan.candidate) ? 'new' : 'other';
   } catch {
     return 'unreachable';
   }

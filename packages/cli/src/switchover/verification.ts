@@ -2,6 +2,7 @@ import { formatAddress, sameAddress } from '@switchmaster/core';
 import { list } from '../doctor/format.ts';
 import { parseFields, parseInfo } from '../replies.ts';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
+import { assertNotReplaced } from './announcement.ts';
 import { whileDetectingDownReplicas } from './down-replicas.ts';
 import { leadsFailover } from './promotion.ts';
 import { assertNoRestart } from './restart.ts';
@@ -54,6 +55,7 @@ async function awaitCompletion(context: SwitchoverContext): Promise<string> {
       return ready.every((state) => state !== 'busy') && ready.includes('ready');
     });
   });
+  await assertNotReplaced(context);
   return `${master.label} replicates ${candidate.label}, and the sentinels can fail over again`;
 }
 
