@@ -107,7 +107,7 @@ describe('recoveryAdvice()', () => {
     [
       'prefers a master that ran after the replica lost its link',
       outage(cutOffLong, soon),
-      /^Recover the newest data first: 10.0.0.1:6379 may have newer data (?!.*Do not start).* must stay stopped.* lost or unavailable\?/,
+      /^Recover the newest data first: 10.0.0.1:6379 may have newer data (?!.*Do not start).* start no node.* lost or unavailable\?/,
     ],
     [
       'starts the master first if no node responds',

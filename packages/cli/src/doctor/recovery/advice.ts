@@ -170,7 +170,7 @@ function confirmationQuestions(
 function startNewerFirst(snapshot: Snapshot, newer: readonly NodeSnapshot[], target: NodeSnapshot): string {
   const address = formatAddress(target.address);
   const reason = `${list(addressesOf(newer))} may have newer data than ${address}`;
-  return `Recover the newest data first: ${reason}. But nodes that you shut down to keep the data of ${address} must stay stopped. ${startOrder(snapshot, newer)} As a last resort, promote ${address}.`;
+  return `Recover the newest data first: ${reason}. If you shut ${plural(newer, 'it', 'them all')} down to keep the data of ${address}, start no node, and skip to the last resort. ${startOrder(snapshot, newer)} As a last resort, promote ${address}.`;
 }
 
 function withoutReplica(snapshot: Snapshot): string {
