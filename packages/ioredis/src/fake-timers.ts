@@ -20,7 +20,8 @@ export function connectWithoutNextTick(stream: Duplex): void {
 export function emitWithoutNextTick(setStatus: () => void): void {
   if (!isNextTickFake()) return setStatus();
   const fake = Reflect.get(process, 'nextTick');
-  process.nextTick = (emit: () => void) => void Promise.resolve().then(() => emit());
+  process.nextTick = (emit: (...args: unknown[]) => void, ...args: unknown[]) =>
+    void Promise.resolve().then(() => emit(...args));
   try {
     setStatus();
   } finally {
