@@ -148,12 +148,12 @@ cases('an unannounced promotion holds traffic', [
   },
   {
     title: 'for no longer after an early move',
-    history: [...promoted, ...deadCandidate],
+    history: [...promoted, [1700, reports('s2', A)], ...deadCandidate],
     actions: [...promotedChanges, '1600 hold leader-lost', '36000 move B→A undone'],
   },
   {
     title: 'for no longer after an early move to a candidate that the leader alone reports',
-    history: [...promoted, [1000, seenByLeader], ...deadCandidate],
+    history: [...promoted, [1000, seenByLeader], [1700, reports('s2', A)], ...deadCandidate],
     actions: [...promotedChanges, '1600 hold leader-lost', '36000 move B→A undone'],
   },
   {
@@ -173,7 +173,7 @@ cases('an unannounced promotion holds traffic', [
   },
   {
     title: 'until its leader is lost, and the master is confirmed',
-    history: [...unannounced, [9000, lost('s1')], [9050, isMaster(A)]],
+    history: [...unannounced, [9000, lost('s1'), reports('s2', A)], [9050, isMaster(A)]],
     actions: [...held, '9050 release confirmed'],
   },
   {
@@ -194,6 +194,7 @@ cases('an unannounced promotion holds traffic', [
       [6600, stage('s1', 'waiting', B), isMaster(B)],
       [6650, lost('s1'), isMaster(A)],
       [8050, isMaster(A)],
+      [8100, reports('s2', A)],
       [9000, tick],
     ],
     actions: [...held, '8100 release confirmed'],

@@ -56,12 +56,24 @@ cases("a leader on the master's host", [
   },
   {
     title: 'causes no move if it is stopped after the promotion',
-    history: [...promoted, [670, lost('s1'), isMaster(B)], [1590, isMaster(A), isMaster(B)], [3000, tick]],
+    history: [
+      ...promoted,
+      [670, lost('s1'), isMaster(B)],
+      [1590, isMaster(A), isMaster(B)],
+      [1670, reports('s3', A)],
+      [3000, tick],
+    ],
     actions: [...held, '1670 release confirmed'],
   },
   {
     title: 'causes no move if it is stopped just before the others learn of the promotion',
-    history: [...seenByLeader, [1110, lost('s1')], [1590, isMaster(A), isMaster(B)], [3000, tick]],
+    history: [
+      ...seenByLeader,
+      [1110, lost('s1')],
+      [1590, isMaster(A), isMaster(B)],
+      [1670, reports('s3', A)],
+      [3000, tick],
+    ],
     actions: [...held, '1670 release confirmed'],
   },
   {

@@ -101,8 +101,8 @@ cases('a provisional move', [
       ...allDown,
       [12_000, isMaster(B)],
       [12_300, connected('s2'), reports('s2', A), isMaster(A)],
-      [13_499, isMaster(A)],
-      [13_500, isMaster(A)],
+      [13_499, reports('s2', A), isMaster(A)],
+      [13_500, reports('s2', A), isMaster(A)],
     ],
     actions: [...allDownChanges, '12000 hold leader-lost', '13500 move B→A undone'],
   },
@@ -201,7 +201,7 @@ cases('a provisional move', [
   },
   {
     title: 'is undone exactly at the announcement timeout',
-    history: [...promoted, [180, lost('s1')], [1670, isMaster(A)], [1671, tick]],
+    history: [...promoted, [180, lost('s1')], [1670, reports('s2', A), isMaster(A)], [1671, tick]],
     actions: [...promotedChanges, '180 hold leader-lost', '1670 move B→A undone'],
   },
   {
@@ -233,7 +233,12 @@ cases('a provisional move', [
   },
   {
     title: 'is not made if the leader disconnects, and the failover expires exactly at the timeout',
-    history: [...settled, [100, stage('s1', 'selected', B)], [120, lost('s1')], [1600, isMaster(A)]],
+    history: [
+      ...settled,
+      [100, stage('s1', 'selected', B)],
+      [120, lost('s1')],
+      [1600, reports('s2', A), isMaster(A)],
+    ],
     actions: [start, '100 hold failover', '1600 release confirmed'],
   },
   {
@@ -312,7 +317,12 @@ cases('a provisional move', [
   {
     title:
       'is not made if the leader disconnects before the promotion, and traffic is released at the timeout',
-    history: [...settled, [100, stage('s1', 'selected', B)], [120, lost('s1')], [1650, isMaster(A)]],
+    history: [
+      ...settled,
+      [100, stage('s1', 'selected', B)],
+      [120, lost('s1')],
+      [1650, reports('s2', A), isMaster(A)],
+    ],
     actions: [start, '100 hold failover', '1650 release confirmed'],
   },
 ]);

@@ -140,6 +140,7 @@ cases('while a sentinel is unreachable', [
       ...watching,
       [100, isMaster(B)],
       [1500, isMaster(A), isMaster(B)],
+      [1600, reports('s2', A)],
       [3000, isMaster(A), isMaster(B)],
     ],
     actions: [start, '100 hold failover', '1600 release confirmed'],

@@ -1,0 +1,78 @@
+import { describe, expect, test } from 'vitest';
+import { step } from '../../src/topology/decisions.ts';
+import type { Change } from '../../src/topology/state/topology.ts';
+import {
+  A,
+  B,
+  cases,
+  connected,
+  isMaster,
+  keyOf,
+  lost,
+  promoted,
+  promotedChanges,
+  reports,
+  runHistory,
+  start,
+  tick,
+  type History,
+  type ObservationAt,
+} from './history.ts';
+
+/** The announcement is due at 1670. */
+const leaderLost: History = [...promoted, [1500, lost('s1')], [1650, isMaster(A), isMaster(B)]];
+
+const queryFails =
+  (sentinel: string): ObservationAt =>
+  (now) => {
+    const observation = connected(sentinel)(now);
+    if (observation.type !== 'sentinel') return observation;
+    return { ...observation, view: { ...observation.view, error: new Error('invalid reply') } };
+  };
+
+describe.each([
+  { switchOn: 'promotion', held: [...promotedChanges, '1500 hold leader-lost'], back: 'move B→A undone' },
+  { switchOn: 'announcement', held: [start, '100 hold failover'], back: 'release confirmed' },
+] as const)('with switchOn: $switchOn', ({ switchOn, held, back }) => {
+  const settings = { switchOn };
+
+  cases('after the leader is lost, traffic', [
+    {
+      title: 'returns to the old master once a sentinel names it after the announcement was due',
+      settings,
+      history: [...leaderLost, [1700, reports('s2', A, 1, { askedMsAgo: 30 })]],
+      actions: [...held, `1700 ${back}`],
+    },
+    {
+      title: 'stays held if that report was requested earlier',
+      settings,
+      history: [...leaderLost, [1700, reports('s2', A, 1, { askedMsAgo: 31 })]],
+      actions: held,
+    },
+    {
+      title: 'stays held if the only new report names no master',
+      settings,
+      history: [...leaderLost, [1700, reports('s2', undefined)]],
+      actions: held,
+    },
+    {
+      title: 'stays held if the other sentinels are cut off too, and time out later',
+      settings,
+      history: [...leaderLost, [1700, lost('s2'), lost('s3')], [9000, isMaster(A), isMaster(B)]],
+      actions: [...held, '2700 minority'],
+    },
+  ]);
+
+  const queriesAt = (now: number, observation: ObservationAt): Change[] =>
+    step(runHistory(leaderLost, settings).end, observation(now), now)[1].filter(({ type }) => type === 'ask');
+  const queryOf = (sentinel: string): Change => ({ type: 'ask', sentinel: keyOf(sentinel) });
+
+  test('the other sentinels are queried when the announcement is due', () => {
+    expect(queriesAt(1669, tick)).toEqual([]);
+    expect(queriesAt(1670, tick)).toEqual([queryOf('s2'), queryOf('s3')]);
+  });
+
+  test('a failed query is not repeated at once', () => {
+    expect(queriesAt(1671, queryFails('s2'))).toEqual([queryOf('s3')]);
+  });
+});
