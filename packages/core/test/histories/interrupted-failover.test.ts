@@ -193,7 +193,7 @@ cases('an unannounced promotion holds traffic', [
       [5000, stage('s1', 'selected', B)],
       [6600, stage('s1', 'waiting', B), isMaster(B)],
       [6650, lost('s1'), isMaster(A)],
-      [8050, isMaster(A)],
+      [8050, reports('s2', A), isMaster(A)],
       [8100, reports('s2', A)],
       [9000, tick],
     ],

@@ -59,7 +59,7 @@ cases("a leader on the master's host", [
     history: [
       ...promoted,
       [670, lost('s1'), isMaster(B)],
-      [1590, isMaster(A), isMaster(B)],
+      [1590, reports('s3', A), isMaster(A), isMaster(B)],
       [1670, reports('s3', A)],
       [3000, tick],
     ],
@@ -70,7 +70,7 @@ cases("a leader on the master's host", [
     history: [
       ...seenByLeader,
       [1110, lost('s1')],
-      [1590, isMaster(A), isMaster(B)],
+      [1590, reports('s3', A), isMaster(A), isMaster(B)],
       [1670, reports('s3', A)],
       [3000, tick],
     ],

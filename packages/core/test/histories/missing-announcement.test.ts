@@ -4,6 +4,7 @@ import type { Change } from '../../src/topology/state/topology.ts';
 import {
   A,
   B,
+  C,
   cases,
   connected,
   isMaster,
@@ -53,6 +54,12 @@ describe.each([
       title: 'stays held if the only new report names no master',
       settings,
       history: [...leaderLost, [1700, reports('s2', undefined)]],
+      actions: held,
+    },
+    {
+      title: 'stays held if the other sentinels disagree',
+      settings,
+      history: [...leaderLost, [1700, reports('s3', C), reports('s2', A)]],
       actions: held,
     },
     {
