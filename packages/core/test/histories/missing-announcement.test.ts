@@ -83,3 +83,12 @@ describe.each([
     expect(queriesAt(1671, queryFails('s2'))).toEqual([queryOf('s3')]);
   });
 });
+
+cases('with holds disabled, traffic', [
+  {
+    title: 'returns to the old master without waiting for a report',
+    settings: { holdTimeoutMs: undefined },
+    history: [...leaderLost, [1670, tick]],
+    actions: [start, '170 move A→B promotion', '1670 move B→A undone'],
+  },
+]);

@@ -1,5 +1,6 @@
 import { sameAddress, type NodeAddress } from '../../address.ts';
 import { reportingSentinels } from '../state/consensus.ts';
+import { areHoldsEnabled } from '../state/selectors.ts';
 import type { Change, Topology } from '../state/topology.ts';
 
 /*
@@ -14,6 +15,8 @@ export function confirmNoAnnouncement(
   dueAt: number,
   emit: (change: Change) => void,
 ): boolean {
+  // With holds disabled, waiting would send writes to a node that no sentinel has announced.
+  if (!areHoldsEnabled(topology)) return true;
   const reports = reportingSentinels(topology.sentinels).filter(
     ([, { master }]) => master && sameAddress(master, oldMaster),
   );
