@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { step } from '../../src/topology/decisions.ts';
+import { diagnose } from '../../src/topology/reporting/diagnosis.ts';
 import type { Change } from '../../src/topology/state/topology.ts';
 import {
   A,
@@ -69,6 +70,17 @@ describe.each([
       actions: [...held, '2700 minority'],
     },
   ]);
+
+  test('the diagnosis says if the other sentinels no longer monitor the master', () => {
+    const removed: History = [
+      ...leaderLost,
+      [1700, reports('s2', undefined), reports('s3', undefined)],
+      [9000, tick],
+    ];
+    expect(diagnose('mymaster', runHistory(removed, settings).end).message).toMatch(
+      /^No master named 'mymaster' is monitored by .* Traffic is held/,
+    );
+  });
 
   const queriesAt = (now: number, observation: ObservationAt): Change[] =>
     step(runHistory(leaderLost, settings).end, observation(now), now)[1].filter(({ type }) => type === 'ask');

@@ -37,7 +37,7 @@ export function diagnose(name: string, topology: Topology): SwitchmasterError {
   const replying = views.filter((view) => view.state === 'connected' && view.report);
   if (replying.length === 0) return withHold(topology, diagnoseSentinels(name, topology));
   const [best] = reportedMasters(topology.sentinels);
-  const reported = best?.address ?? (topology.hold?.kind === 'replaced' ? undefined : topology.master);
+  const reported = best?.address ?? (topology.hold?.until === Infinity ? undefined : topology.master);
   if (reported === undefined) {
     const addresses = list(replying.map((view) => view.address));
     const message = `No master named '${name}' is monitored by ${addresses}. Check that \`name\` matches \`sentinel monitor\` in sentinel.conf.`;
