@@ -77,9 +77,9 @@ describe.each([
       [1700, reports('s2', undefined), reports('s3', undefined)],
       [9000, tick],
     ];
-    expect(diagnose('mymaster', runHistory(removed, settings).end).message).toMatch(
-      /^No master named 'mymaster' is monitored by .* Traffic is held/,
-    );
+    const error = diagnose('mymaster', runHistory(removed, settings).end);
+    expect(error.message).toContain("No reachable sentinel monitors master 'mymaster', and traffic is held");
+    expect(error).toMatchObject({ code: 'TIMED_OUT', permanent: false });
   });
 
   const queriesAt = (now: number, observation: ObservationAt): Change[] =>

@@ -142,7 +142,7 @@ const cases: readonly (Known & { title: string; code: string; message: string; f
     master: A,
     role: { kind: 'master', offset: 0 },
     code: 'TIMED_OUT',
-    message: `${named}, but it has not replied to ROLE yet.`,
+    message: "No reachable sentinel monitors master 'mymaster', and it has not replied to ROLE yet.",
   },
   {
     title: 'the master has not been polled yet',

@@ -37,7 +37,7 @@ export function diagnose(name: string, topology: Topology): SwitchmasterError {
   const replying = views.filter((view) => view.state === 'connected' && view.report);
   if (replying.length === 0) return withHold(topology, diagnoseSentinels(name, topology));
   const [best] = reportedMasters(topology.sentinels);
-  const reported = best?.address ?? (topology.hold?.until === Infinity ? undefined : topology.master);
+  const reported = best?.address ?? (topology.hold?.kind === 'replaced' ? undefined : topology.master);
   if (reported === undefined) {
     const addresses = list(replying.map((view) => view.address));
     const message = `No master named '${name}' is monitored by ${addresses}. Check that \`name\` matches \`sentinel monitor\` in sentinel.conf.`;
@@ -134,7 +134,10 @@ function diagnoseNode(name: string, topology: Topology, address: NodeAddress): S
   const state = kind
     ? `traffic is held because ${explainHold(topology, kind)}`
     : 'it has not replied to ROLE yet';
-  return new SwitchmasterError('TIMED_OUT', `${master}, but ${state}.`);
+  const message = best
+    ? `${master}, but ${state}.`
+    : `No reachable sentinel monitors master '${name}', and ${state}.`;
+  return new SwitchmasterError('TIMED_OUT', message);
 }
 
 /** Adds what the hold waits for, since the end of the other error would not end it. */
