@@ -196,8 +196,8 @@ export const mutants: readonly Mutant[] = [
     kind: 'start',
     subject: withStep((before, observation, now) => {
       const [after, changes] = step(before, observation, now);
-      const isUnannounced = after.failover?.leader === '';
-      return isUnannounced && before.master ? [before, []] : [after, changes];
+      const isDetected = after.failover?.leader === '' && before.failover?.leader !== '';
+      return isDetected && before.master ? [before, []] : [after, changes];
     }),
   },
   {
