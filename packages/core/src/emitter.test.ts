@@ -1,5 +1,9 @@
-import { describe, expect, it, vi } from 'vitest';
-import { Emitter } from './emitter.ts';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { setImmediate as nextIteration } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Emitter, publish } from './emitter.ts';
 
 interface Events {
   tick: number;
@@ -110,5 +114,22 @@ describe('Emitter', () => {
     emitter.on('tick', listener);
     emitter.emit('tick', 1);
     expect(listener).toHaveBeenCalledOnce();
+  });
+});
+
+describe('publish()', () => {
+  it('reaches a subscriber that joins right after a garbage collection', async () => {
+    setFlagsFromString('--expose-gc');
+    const collectGarbage = runInNewContext('gc') as () => void;
+    const onMessage = vi.fn<() => void>();
+    publish('collected', {});
+    await nextIteration();
+    collectGarbage();
+    subscribe('switchmaster:collected', onMessage);
+    onTestFinished(() => void unsubscribe('switchmaster:collected', onMessage));
+    // Finalizers run in later iterations of the event loop.
+    for (let iteration = 0; iteration < 10; iteration++) await nextIteration();
+    publish('collected', {});
+    expect(onMessage).toHaveBeenCalledOnce();
   });
 });

@@ -1,4 +1,4 @@
-import { channel } from 'node:diagnostics_channel';
+import { channel, type Channel } from 'node:diagnostics_channel';
 
 /**
  * A typed event emitter. `on()` returns a function that removes the listener. If a listener throws, the error becomes
@@ -37,7 +37,11 @@ export class Emitter<Events> {
   }
 }
 
+/** If a channel is garbage collected, Node.js 20 can also remove a newer one of that name, with its subscribers. */
+const channels: Record<string, Channel> = {};
+
 /** Publishes on the diagnostics channel `switchmaster:<name>`. */
 export function publish(name: string, message: object): void {
-  channel(`switchmaster:${name}`).publish(message);
+  channels[name] ??= channel(`switchmaster:${name}`);
+  channels[name].publish(message);
 }
