@@ -1,5 +1,5 @@
 import { hasEnded, isDrained, type Connection } from './connection.ts';
-import { waitUntil } from './effects.ts';
+import { waitForPoll, waitUntil } from './effects.ts';
 import type { Exchange } from './exchange.ts';
 import type { Request } from './protocol/request.ts';
 import { acceptsInternal, addInternal, beginBatch, isDenied, writeBatch } from './sending/batch.ts';
@@ -28,10 +28,16 @@ export function updateConfirming(engine: Engine): void {
   const connection = servingConnection(engine);
   if (!connection || hasEnded(connection)) return;
   const { confirming, reader } = connection;
-  const isWanted = wantsConfirmation(engine, connection);
+  const isWanted = wantsConfirmation(engine, connection) || awaitsEvents(engine, connection);
   if (!isWanted && confirming.wait === 'failed') confirming.wait = 'none';
   confirming.isActive =
     isWanted && reader.blockingInFlight === 0 && acceptsInternal({ session: reader.predict() });
+}
+
+/** After a stall, the wait can time out before the events that extend it have been read. */
+function awaitsEvents(engine: Engine, { confirming, status }: Connection): boolean {
+  const hasTimedOut = confirming.isActive && status === 'open' && engine.now >= confirming.until;
+  return hasTimedOut && !waitForPoll(engine, confirming.until);
 }
 
 export function isUnconfirmed({ confirming }: Connection, { sequence, reply }: Exchange): boolean {
@@ -48,7 +54,9 @@ export function isOnAllReplicas({ confirming }: Connection, { sequence, offsets 
 export function requestConfirmation(engine: Engine, connection: Connection): void {
   const { confirming, denied } = connection;
   if (connection !== servingConnection(engine) || hasEnded(connection)) return;
-  waitUntil(engine, engine.facts.confirmUntil());
+  const until = engine.facts.confirmUntil();
+  if (waitUntil(engine, until)) return;
+  confirming.until = until;
   if (confirming.wait !== 'none') return;
   confirming.wait = 'pending';
   const through = engine.sent;

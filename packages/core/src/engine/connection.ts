@@ -44,6 +44,8 @@ export interface Confirming {
   wait: 'none' | 'pending' | 'failed';
   /** The replicas have the commands before this sequence number. */
   through: number;
+  /** When the last reply that was held back stops waiting. */
+  until: number;
 }
 
 /** The state of `sending/offset-queries.ts`. */
@@ -119,7 +121,7 @@ export function createConnection(dial: Dial): Connection {
     progressAt: -Infinity,
     offsetQueries: { lastUncoveredWrite: -1, hasFailed: false, lastInfo: undefined },
     lastSuspicion: undefined,
-    confirming: { isActive: false, wait: 'none', through: 0 },
+    confirming: { isActive: false, wait: 'none', through: 0, until: Infinity },
     lastDurable: undefined,
     denied: new Set(),
     lookedUpCommands: new Set(),

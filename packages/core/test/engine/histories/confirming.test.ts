@@ -164,6 +164,28 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: :1`,
   ],
   [
+    'a timeout during a stall does not release the reply before the events are read',
+    {},
+    `${waiting}
+    stall 1500
+    A: :0
+    ${moved}
+    poll
+    B: promoted(10)
+      close A
+      moved
+      to B: INCR a`,
+  ],
+  [
+    'it releases the reply after the next poll, also if the resolver has discarded the failover',
+    {},
+    `${waiting}
+    abort
+    stall 1500
+    poll
+      to client: :1`,
+  ],
+  [
     'without the permission for WAIT, the reply check alone decides',
     {},
     `${waiting}
