@@ -84,8 +84,8 @@ test('the rate limiter of clients.md limits requests, and lets them pass in a ha
 
 test('the lock of durable.md waits for the replicas, and keeps its owner when the master crashes', async () => {
   await using own = await startCluster({ replicas: 2, sentinels: 1 });
-  const [example] = parseExamples(await read('durable')) as [Example];
-  const { exports } = await runExample(example, {
+  const example = parseExamples(await read('durable')).find(({ heading }) => heading.includes('lock'));
+  const { exports } = await runExample(example as Example, {
     from: import.meta.url,
     sentinels: own.sentinels,
     without: 'await redis.quit();',
