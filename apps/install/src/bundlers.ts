@@ -32,9 +32,9 @@ export const bundlers: Readonly<Record<string, Bundle>> = {
       bundle: true,
       platform: 'node',
       format: 'esm',
-      // ioredis is CommonJS and loads Node.js built-ins with `require()`.
+      // ioredis is CommonJS and loads Node.js built-ins with `require()`. Our code must declare neither imported name.
       banner: {
-        js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
+        js: "import Module, { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
       },
     }),
   'webpack.cjs': async (folder, entry, outfile) =>

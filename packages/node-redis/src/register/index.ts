@@ -3,7 +3,7 @@
  * `createSentinel()` returns follow the master, without changes to the application.
  */
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import * as nodeModule from 'node:module';
 import { join } from 'node:path';
 import { Hook } from 'require-in-the-middle';
 import { SwitchmasterError } from '@switchmaster/core';
@@ -13,7 +13,8 @@ import type { Library } from '../library.ts';
 import { patchClass } from './hook.ts';
 
 const { isEnabled, log } = preloadSettings();
-const load = createRequire(import.meta.url);
+// A bundle may lack `import.meta.url`, and its banner may declare `createRequire`.
+const load = nodeModule.createRequire(process.execPath);
 
 /**
  * Applies the preload hook to a bundled copy of node-redis 6, which the hook cannot see being loaded.

@@ -1,4 +1,4 @@
-import { createRequire } from 'node:module';
+import * as nodeModule from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { UsageError } from '../../errors.ts';
@@ -26,7 +26,7 @@ export async function loadOptional<T>(
 
 function find(name: string, folder: string): string | undefined {
   try {
-    return createRequire(join(folder, 'package.json')).resolve(name);
+    return nodeModule.createRequire(join(folder, 'package.json')).resolve(name);
   } catch (error) {
     if (isMissing(error)) return undefined;
     throw error;
