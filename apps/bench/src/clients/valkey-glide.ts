@@ -30,11 +30,12 @@ export const plainGlide: ClientSpec['connect'] = async ({ address: { host, port 
 let socketFile: string | undefined;
 
 async function connected(client: GlideClient): Promise<Client> {
-  const { Logger, StartSocketConnection } = await import('@valkey/valkey-glide');
-  // GLIDE logs every lost connection and leaves one socket file per process.
-  Logger.init('off');
-  const file = await StartSocketConnection();
-  if (file !== socketFile) process.once('exit', () => rmSync(file, { force: true }));
+  const library = await import('@valkey/valkey-glide');
+  const { StartSocketConnection } = library as { StartSocketConnection?: () => Promise<string> };
+  // GLIDE logs every lost connection. Up to version 2.5, it leaves one socket file per process.
+  library.Logger.init('off');
+  const file = await StartSocketConnection?.();
+  if (file && file !== socketFile) process.once('exit', () => rmSync(file, { force: true }));
   socketFile = file;
   await client.ping();
   return {
