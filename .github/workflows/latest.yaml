@@ -1,6 +1,6 @@
 name: latest
 
-# Tests the newest clients, Keyv and Nest daily, so that we see a breaking change before users do.
+# Tests the newest clients, command table, Keyv and Nest daily, so that we see a breaking change before users do.
 on:
   schedule:
     - cron: '0 5 * * *'
@@ -18,7 +18,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 24
-      - run: npx --yes pnpm@12 update --recursive --latest ioredis iovalkey redis @valkey/valkey-glide bullmq
+      - run: npx --yes pnpm@12 update --recursive --latest ioredis @ioredis/commands iovalkey redis @valkey/valkey-glide bullmq
       - run: npx --yes pnpm@12 test --all conformance packages/ioredis packages/node-redis packages/valkey-glide
 
   keyv-and-nest:

@@ -1,9 +1,11 @@
-// node packages/core/scripts/generate-command-table.mjs PORT…
+// node packages/core/scripts/generate-command-table.mjs [PORT…]
 // Rewrites src/commands/server-commands.ts from the COMMAND output of the servers on these local ports. Names that
-// none of the servers has are kept.
+// none of the servers has are kept. Missing names are added from @ioredis/commands, which also has unreleased commands.
+// A new blocking command also needs the position of its timeout in src/commands/blocking-timeout.ts.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 
 const file = new URL('../src/commands/server-commands.ts', import.meta.url);
 const lists = {
@@ -17,27 +19,36 @@ const lists = {
 for (const [, list, names] of readFileSync(file, 'utf8').matchAll(/const (\w+)[^`]*`([^`]*)`/g))
   for (const name of names.match(/\S+/g) ?? []) lists[list].add(name);
 
-/** A container such as XGROUP has its flags in its subcommands. */
+function listFor(name, flags, nestedFlags) {
+  // A container such as XGROUP has its flags in its subcommands.
+  const all = new Set([...flags, ...nestedFlags]);
+  if (flags.includes('readonly')) return 'reads';
+  // A script has no `write` flag, because the server cannot know what it does.
+  if (all.has('write') || flags.includes('no_mandatory_keys')) return 'writes';
+  return all.has('admin') || name.endsWith('publish') ? 'others' : 'idempotent';
+}
+
+function add(name, flags, nestedFlags) {
+  for (const names of Object.values(lists)) names.delete(name);
+  lists[listFor(name, flags, nestedFlags)].add(name);
+  if (flags.includes('blocking')) lists.blocking.add(name);
+}
+
+const requireInAdapter = createRequire(new URL('../../ioredis/', import.meta.url));
+const published = requireInAdapter('@ioredis/commands/built/commands.json');
+for (const [name, { flags, subcommands = {} }] of Object.entries(published)) {
+  const nestedFlags = Object.values(subcommands).flatMap((subcommand) => subcommand.flags);
+  if (!Object.values(lists).some((names) => names.has(name))) add(name, flags, nestedFlags);
+}
+
 function flagsOf(command) {
   return [...command[2], ...command[6], ...(command[9] ?? []).flatMap(flagsOf)];
 }
 
-function listFor(command) {
-  const flags = new Set(flagsOf(command));
-  if (command[2].includes('readonly')) return 'reads';
-  // A script has no `write` flag, because the server cannot know what it does.
-  if (flags.has('write') || command[2].includes('no_mandatory_keys')) return 'writes';
-  return flags.has('admin') || command[0].endsWith('publish') ? 'others' : 'idempotent';
-}
-
 for (const port of process.argv.slice(2)) {
   const output = execFileSync('redis-cli', ['-p', port, '-2', '--json', 'COMMAND'], { maxBuffer: 1e8 });
-  for (const command of JSON.parse(output.toString())) {
-    const name = command[0].toLowerCase();
-    for (const names of Object.values(lists)) names.delete(name);
-    lists[listFor(command)].add(name);
-    if (command[2].includes('blocking')) lists.blocking.add(name);
-  }
+  for (const command of JSON.parse(output.toString()))
+    add(command[0].toLowerCase(), command[2], flagsOf(command));
 }
 
 const wrap = (names) =>

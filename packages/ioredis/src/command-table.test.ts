@@ -1,9 +1,12 @@
 import { hasFlag, list } from '@ioredis/commands';
+import { withRemainingTimeout } from '@switchmaster/core/adapter';
 import { commandInfo } from '@switchmaster/core/internal';
+import { Command } from 'ioredis';
 import { expect, it } from 'vitest';
 
 const isWrite = (name: string): boolean => commandInfo(name).effect === 'write';
 const isRead = (name: string): boolean => commandInfo(name).effect === 'read';
+const blocking = list.filter((name) => hasFlag(name, 'blocking'));
 
 /** These commands can write although they lack the `write` flag. */
 const mayWrite = new Set(['eval', 'evalsha', 'exec', 'fcall', 'function', 'himport', 'xgroup']);
@@ -14,4 +17,18 @@ it("core's command table agrees with ioredis' on writes and replica reads", () =
   expect(list.filter(isWrite)).toEqual(list.filter((name) => hasFlag(name, 'write') || mayWrite.has(name)));
   expect(list.filter(isRead)).toEqual(list.filter(isForReplicas));
   expect(isWrite('json.set')).toBe(true);
+});
+
+it("core's command table has every command. If not, run packages/core/scripts/generate-command-table.mjs", () => {
+  expect(list.filter((name) => !commandInfo(name).isKnown)).toEqual([]);
+  expect(list.filter((name) => commandInfo(name).isBlocking)).toEqual(blocking);
+});
+
+it.each(blocking)('core finds the timeout of %s where ioredis does', (name) => {
+  const args = ['1', '2', '3', '4', '5', 'BLOCK', '7', '8'];
+  const resent = withRemainingTimeout([name, ...args], 10_000)?.slice(1);
+  expect(resent).toBeDefined();
+  // ioredis does not know the timeouts of WAIT and WAITAOF.
+  const expected = name.startsWith('wait') ? undefined : 2;
+  expect(new Command(name, resent?.map(String)).extractBlockingTimeout()).toBe(expected);
 });

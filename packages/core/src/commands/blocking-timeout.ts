@@ -16,6 +16,8 @@ const positions: ReadonlyMap<string, Position> = new Map<string, Position>([
     name,
     [-1, 1000],
   ]),
+  ['BLMOVEM', [5, 1000]],
+  ['BZMOVE', [4, 1000]],
   ['BLMPOP', [1, 1000]],
   ['BZMPOP', [1, 1000]],
   ['WAIT', [2, 1]],
@@ -56,11 +58,10 @@ export function withRemainingTimeout(
 function positionIn(command: readonly Argument[]): Position | undefined {
   const name = textOf(command[0]).toUpperCase();
   if (name !== 'XREAD' && name !== 'XREADGROUP') return positions.get(name);
-  const args = command.slice(0, 10).map((arg) => textOf(arg).toUpperCase());
-  // Skip the group and consumer names of XREADGROUP, because either could be the string "BLOCK".
-  const block = args.indexOf('BLOCK', name === 'XREADGROUP' ? 4 : 1);
-  const isOption = block > 0 && !args.slice(0, block).includes('STREAMS');
-  return isOption ? [block + 1, 1] : undefined;
+  // Skip the group and consumer names of XREADGROUP, because either could be the string "BLOCK" or "STREAMS".
+  const first = name === 'XREADGROUP' ? 4 : 1;
+  const index = command.findIndex((arg, i) => i >= first && /^(BLOCK|STREAMS)$/i.test(textOf(arg)));
+  return textOf(command[index]).toUpperCase() === 'BLOCK' ? [index + 1, 1] : undefined;
 }
 
 function textOf(argument: Argument | undefined): string {

@@ -13,16 +13,17 @@ export const reads: string = `
 `;
 
 export const writes: string = `
-  append ardel ardelrange arinsert armset arring arseek arset bitfield bitop blmove blmpop blpop brpop
-  brpoplpush bzmpop bzpopmax bzpopmin cluster copy decr decrby del delex delifeq eval evalsha expire expireat
-  fcall flushall flushdb function geoadd georadius georadiusbymember geosearchstore getdel getex getset hdel
-  hexpire hexpireat hgetdel hgetex hincrby hincrbyfloat hmset hpersist hpexpire hpexpireat hset hsetex hsetnx
-  incr incrby incrbyfloat increx linsert lmove lmpop lpop lpush lpushx lrem lset ltrim migrate move mset
-  msetex msetnx persist pexpire pexpireat pfadd pfdebug pfmerge psetex rename renamenx restore restore-asking
-  rpop rpoplpush rpush rpushx sadd sdiffstore set setbit setex setnx setrange sinterstore smove sort spop srem
-  sunionstore swapdb trimslots unlink vadd vrem vsetattr xack xackdel xadd xautoclaim xcfgset xclaim xdel
-  xdelex xgroup xidmprecord xnack xreadgroup xsetid xtrim zadd zdiffstore zincrby zinterstore zmpop zpopmax
-  zpopmin zrangestore zrem zremrangebylex zremrangebyrank zremrangebyscore zunionstore
+  append ardel ardelrange arinsert armset arring arseek arset bitfield bitop blmove blmovem blmpop blpop brpop
+  brpoplpush bzmove bzmpop bzpopmax bzpopmin cluster copy decr decrby del delex delifeq eval evalsha expire
+  expireat fcall flushall flushdb function geoadd georadius georadiusbymember geosearchstore getdel getex
+  getset hdel hexpire hexpireat hgetdel hgetex himport hincrby hincrbyfloat hmset hpersist hpexpire hpexpireat
+  hset hsetex hsetnx incr incrby incrbyfloat increx linsert lmove lmovem lmpop lpop lpush lpushx lrem lset
+  ltrim migrate move mset msetex msetnx persist pexpire pexpireat pfadd pfdebug pfmerge psetex rename renamenx
+  restore restore-asking rpop rpoplpush rpush rpushx sadd saddex sdiffstore set setbit setex setnx setrange
+  sexpire sexpireat sinterstore smove sort spersist spexpire spexpireat spop srem sunionstore swapdb trimslots
+  unlink vadd vrem vsetattr xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex xgroup xidmprecord xnack
+  xreadgroup xsetid xtrim zadd zdiffstore zincrby zinterstore zmove zmovemember zmpop zpopmax zpopmin
+  zrangestore zrem zremrangebylex zremrangebyrank zremrangebyscore zunionstore
 `;
 
 export const idempotent: string = `
@@ -37,5 +38,5 @@ export const others: string = `
 `;
 
 export const blocking: string = `
-  blmove blmpop blpop brpop brpoplpush bzmpop bzpopmax bzpopmin wait waitaof xread xreadgroup
+  blmove blmovem blmpop blpop brpop brpoplpush bzmove bzmpop bzpopmax bzpopmin wait waitaof xread xreadgroup
 `;

@@ -111,7 +111,7 @@ test.each<[title: string, steps: string[], replayed: string[]]>([
   ['a name that is also an option', ['CLIENT SETNAME bcast', 'CLIENT SETNAME a'], ['CLIENT SETNAME a']],
   [
     'field sets, without the writes that use them',
-    ['HIMPORT PREPARE a x => *1|$-1|+OK', 'HIMPORT PREPARE ab x', 'HIMPORT SET key a 1', 'HIMPORT DISCARD a'],
+    ['HIMPORT PREPARE a x', 'HIMPORT PREPARE ab x', 'HIMPORT SET key a 1', 'HIMPORT DISCARD a'],
     ['HIMPORT PREPARE ab x', 'HIMPORT DISCARD a'],
   ],
   [

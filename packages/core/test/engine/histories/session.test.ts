@@ -53,8 +53,8 @@ test.each<[title: string, options: TestOptions, history: string]>([
     open A
       connected
     client: HIMPORT PREPARE set a
-      to A: COMMAND INFO himport, HIMPORT PREPARE set a
-    A: *1|$-1|+OK
+      to A: HIMPORT PREPARE set a
+    A: +OK
       to client: +OK
     move A
       dial
