@@ -66,7 +66,7 @@ export const gauges: readonly GaugeDefinition[] = [
   },
   {
     name: 'switchmaster_minority',
-    help: '1 if a majority of the sentinels is unreachable, otherwise 0.',
+    help: '1 if half or more of the sentinels are unreachable, otherwise 0.',
     hasAddress: true,
     aggregator: 'max',
     values: ({ minority }) => [[{}, Number(minority)]],

@@ -8,6 +8,12 @@ interface Registration {
   readonly cleanups: readonly (() => void)[];
 }
 
+/** The part of a registry that is used here. The full types of prom-client and its successor are incompatible. */
+interface MetricRegistry {
+  registerMetric(metric: never): void;
+  getSingleMetric(name: string): unknown;
+}
+
 const registrationsKey: unique symbol = Symbol.for('switchmaster.registrations') as never;
 type SharedRegistry = Registry & { [registrationsKey]?: WeakMap<Resolver, Registration> };
 
@@ -15,19 +21,20 @@ type SharedRegistry = Registry & { [registrationsKey]?: WeakMap<Resolver, Regist
  * Reports a resolver's state and events as `switchmaster_*` metrics. Several resolvers can share a registry, and
  * registering the same resolver twice counts its events once.
  *
- * @param registry Default: prom-client's global registry.
+ * @param registry A registry of prom-client or `@prometheus-io/client`. Default: prom-client's global registry.
  * @returns A function that stops the reporting. Closing the resolver also stops it.
  * @example
  * registerMetrics(resolver);
  */
-export function registerMetrics(resolver: Resolver, registry: Registry = register): () => void {
-  const registrations = ((registry as SharedRegistry)[registrationsKey] ??= new WeakMap());
+export function registerMetrics(resolver: Resolver, registry: MetricRegistry = register): () => void {
+  const shared = registry as SharedRegistry;
+  const registrations = (shared[registrationsKey] ??= new WeakMap());
   const previous = registrations.get(resolver);
   // Always attach again: `registry.clear()` may have removed the metrics since the previous call.
   previous?.cleanups.forEach((cleanup) => cleanup());
   const caller = {};
   const callers = (previous?.callers ?? new Set()).add(caller);
-  const cleanups = [collectGauges(resolver, registry), countEvents(resolver, registry)];
+  const cleanups = [collectGauges(resolver, shared), countEvents(resolver, shared)];
   registrations.set(resolver, { callers, cleanups });
   return () => {
     if (!callers.delete(caller) || callers.size > 0) return;
