@@ -25,6 +25,7 @@ x-node: &node
       exec docker-entrypoint.sh redis-server redis.conf --port $$PORT --bind 0.0.0.0 --protected-mode no \
         --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb
 
+# In a restart, the sentinels are up before the nodes, and retry after a second. down-after-milliseconds must outlast that.
 x-sentinel: &sentinel
   <<: *node
   command:
@@ -36,7 +37,7 @@ x-sentinel: &sentinel
       bind 0.0.0.0
       protected-mode no
       sentinel monitor mymaster 127.0.0.1 6381 2
-      sentinel down-after-milliseconds mymaster 1000
+      sentinel down-after-milliseconds mymaster 3000
       sentinel failover-timeout mymaster 5000
       EOF
       exec redis-server sentinel.conf --sentinel

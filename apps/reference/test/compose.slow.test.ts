@@ -33,6 +33,11 @@ test("the nodes start through the image's entrypoint, which loads the modules an
   expect(text).toContain('exec docker-entrypoint.sh redis-server redis.conf');
 });
 
+test('the sentinels retry a master that is still starting twice before they mark it as down', () => {
+  const retryMs = 1000;
+  expect(Number(/down-after-milliseconds mymaster (\d+)/.exec(text)?.[1])).toBeGreaterThan(2 * retryMs);
+});
+
 test('the servers of the Compose file run the first example of the README, fail over, and keep their roles in a restart', async () => {
   const documented = ['6381', '6382', '6383', '26379', '26380', '26381'];
   const ports = await freePorts(documented.length);

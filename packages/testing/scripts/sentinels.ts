@@ -26,7 +26,7 @@ async function start(ports: readonly number[]): Promise<Cluster> {
         `Port ${port} is in use. Stop the program that listens on it, or pass other ports.\n${usage}`,
       );
   }
-  // The settings of docs/compose.yaml.
+  // The nodes have the settings of docs/compose.yaml.
   const nodeConfig = { appendonly: 'yes', 'repl-backlog-size': '64mb' };
   const options = resolveOptions({ sentinels: ports.length, failoverTimeoutMs: 5000, nodeConfig });
   return await startOn(options, new Servers(options), ports);
