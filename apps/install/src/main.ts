@@ -27,9 +27,11 @@ import {
   failoverApp,
   legacyCacheApp,
   pingApp,
+  tracedApps,
   unmodifiedApps,
   missingPeersApp,
 } from './sample-apps.ts';
+import { expectTraced } from './tracing.ts';
 
 const checks = new Checks(process.argv.slice(2));
 const check = checks.run;
@@ -80,6 +82,15 @@ for (const { adapter, library, code } of unmodifiedApps) {
     const variable = recipe(/NODE_OPTIONS=".*"/).replace('/opt/hook', join(host.path, 'mounted'));
     const output = await image.shell(`npm install\n${variable} node app.js`);
     for (const text of ["follows the master 'mymaster'", 'PONG']) expectLine(output, text);
+  });
+}
+
+for (const { adapter, library } of unmodifiedApps) {
+  await check(`file tracing with ${adapter}`, async () => {
+    await using project = await TempProject.create([library]);
+    const names = ['core', adapter, 'cache-manager'].map((name) => `@switchmaster/${name}`);
+    await project.shell(fromTarballs(`npm install ${names.join(' ')}`));
+    for (const app of tracedApps(adapter)) await expectTraced(project, withClusterAddresses(app));
   });
 }
 

@@ -66,6 +66,25 @@ export const cacheApp = `
   });
 `;
 
+/** CommonJS programs for the entry points that load a library at run time. Each prints `PONG`. */
+export function tracedApps(adapter: string): string[] {
+  const deployment = "{ name: 'mymaster', sentinels: ['s1:26379'] }";
+  const client = `
+    const { createRedis } = require('@switchmaster/ioredis');
+    const redis = createRedis(${deployment});
+    redis.ping().then(console.log).then(() => redis.quit());
+  `;
+  const store = `
+    const { createStore } = require('@switchmaster/cache-manager');
+    const cache = createStore({ resolver: ${deployment} });
+    cache.set('key', 'PONG').then(() => cache.get('key')).then(console.log).then(() => cache.disconnect());
+  `;
+  const hooked = unmodifiedApps
+    .filter((app) => app.adapter === adapter)
+    .map(({ code }) => `require('@switchmaster/${adapter}/register');${code}`);
+  return [...(adapter === 'ioredis' ? [client] : []), store, ...hooked];
+}
+
 /** Triggers each missing-dependency error: the adapters' own, and those that Node.js raises on import. */
 export const missingPeersApp = `
   import { createStore } from '@switchmaster/cache-manager';
