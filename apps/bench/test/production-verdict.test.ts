@@ -1,7 +1,7 @@
 import { until } from '@switchmaster/testing';
 import { createColors } from 'picocolors';
 import { expect, test } from 'vitest';
-import { fullTable } from '../src/benchmark/production-tables.ts';
+import { productionTable } from '../src/benchmark/production-tables.ts';
 import { resultOf } from '../src/benchmark/results.ts';
 import { clientSpec } from '../src/clients/index.ts';
 import type { ProcessOutcome } from '../src/production/application-process.ts';
@@ -111,8 +111,10 @@ test('the table has the median and the worst run, even one that never resumed', 
     figures: { ...counts, writePauseMs, readPauseMs: 50, lost: i, duplicated: Number(i === 0) },
   }));
   const faults = [
-    { scenario: '', title: 'crash', figures: [], clients: [resultOf(clientSpec('ioredis6'), runs)] },
+    { scenario: '', title: 'crash', figures: [], clients: [resultOf(clientSpec('ioredis6-tuned'), runs)] },
   ];
-  expect(fullTable(faults)[1][1]?.join('|')).toBe('|ioredis|1 (2)|0 (1)|2.0 s (never recovers)|0.05 s');
-  expect(fullTable(faults)[0].join('|')).toBe('fault|client|lost|duplicated|write pause|read pause');
+  expect(productionTable(faults)[1][1]?.join('|')).toBe(
+    '|ioredis, tuned|1 (2)|0 (1)|2.0 s (never recovers)|0.05 s',
+  );
+  expect(productionTable(faults)[0].join('|')).toBe('fault|client|lost|duplicated|write pause|read pause');
 });

@@ -71,9 +71,7 @@ test('the report measures every table that the pages mark', () => {
     rss: 70e6,
     idleCpu: 8000,
     ratio: 0.9,
-    added: 12,
     p99Ratio: 1.1,
-    cpuRatio: 1.2,
   };
   const plan = reportPlan(sectionNames);
   const measured = (id: string, clients: readonly string[]): ScenarioResult => ({
@@ -87,13 +85,11 @@ test('the report measures every table that the pages mark', () => {
       production: productionIds.map((id) => measured(id, Object.keys(productionRows))),
       service: [measured('service', Object.keys(serviceRows))],
       pubsub: [measured('pubsub', Object.keys(pubSubRows))],
-      lag: [...plan.lagsMs.map((ms) => `lag-${ms}`), ...plan.bulkSizes.map((size) => `bulk-${size}`)].map(
-        (id) => ({
-          ...scenario(id, []),
-          figures: [{ name: 'lost', title: 'lost', unit: 'count' }],
-          clients: [resultOf({ name: 'switchmaster', kind: 'ours' }, [{ run: 1, figures }])],
-        }),
-      ),
+      lag: plan.lagsMs.map((ms) => ({
+        ...scenario(`lag-${ms}`, []),
+        figures: [{ name: 'lost', title: 'lost', unit: 'count' }],
+        clients: [resultOf({ name: 'switchmaster', kind: 'ours' }, [{ run: 1, figures }])],
+      })),
       throughput: plan.throughput.map((load) => measured(load.id, load.clients)),
       conditions: plan.conditions.map(({ id }) => measured(id, Object.keys(conditionRows))),
       features: [
@@ -110,7 +106,6 @@ test('the report measures every table that the pages mark', () => {
   expect(markers.toSorted()).toEqual(Object.keys(tables).toSorted());
   for (const table of Object.values(tables)) expect(table).not.toContain('–');
   expect(tables['throughput']).toContain('| GLIDE | 0.90 (0.90 to 0.90) |');
-  expect(tables['cost']).toContain('| BullMQ | 12 µs (12 to 12) | 1,000 | 1.2× |');
   expect(tables['service']).toContain('| ioredis | 1.00 ms | 70 MB | 0.8% |');
   expect(tables['lag']).toContain('| lag-100 | 1,000 |');
   expect(tables['conditions']).toContain('| jitter | 1,000 (0.90×) | 1,000 ms (1.10×) |');

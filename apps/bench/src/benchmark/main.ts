@@ -20,7 +20,7 @@ import {
   cacheRows,
   conditionRows,
   failoverRows,
-  productionRows,
+  productionClients,
   reportPlan,
   serviceRows,
   type Plan,
@@ -154,7 +154,7 @@ async function measure(plan: Plan, { client, runs, keys, busy, json, report }: O
     );
   }
   if (plan.production) {
-    const clients = clientsNamed(client ?? Object.keys(productionRows));
+    const clients = clientsNamed(client ?? productionClients);
     await record('production', 'production', measureProduction(clients, runs ?? 5, keys));
   }
   if (plan.pubSub) await record('pubsub', 'pubsub', measurePubSub(runs ?? 50));

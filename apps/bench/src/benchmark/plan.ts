@@ -56,13 +56,18 @@ export const failoverRows: Readonly<Record<string, string>> = {
 
 export const productionRows: Readonly<Record<string, string>> = {
   'switchmaster-ioredis6': '**ioredis with switchmaster**',
-  ioredis6: 'ioredis',
   'ioredis6-tuned': 'ioredis, tuned',
-  'switchmaster-node-redis6-default': '**`createClient()`**',
-  'node-redis6': 'node-redis',
-  'switchmaster-cache-manager': '**cache store**',
-  'keyv-redis': '`@keyv/redis`',
 };
+
+/** The clients that are measured and checked on the production deployment. The table shows only `productionRows`. */
+export const productionClients: readonly string[] = [
+  ...Object.keys(productionRows),
+  'ioredis6',
+  'switchmaster-node-redis6-default',
+  'node-redis6',
+  'switchmaster-cache-manager',
+  'keyv-redis',
+];
 
 export const pubSubRows: Readonly<Record<string, string>> = {
   'switchmaster-ioredis6': 'ioredis with switchmaster',
@@ -72,7 +77,7 @@ export const pubSubRows: Readonly<Record<string, string>> = {
 };
 
 export const lagsMs: readonly number[] = [25, 100, 500];
-export const bulkSizes: readonly number[] = [500, 4000];
+const bulkSizes: readonly number[] = [500, 4000];
 
 /** The libraries that are compared under each condition. */
 export const conditionRows: Readonly<Record<string, string>> = {

@@ -34,9 +34,11 @@ export const figures: readonly Quantity[] = [
  * A row for each fault and client, without the columns that are zero in every run. A cell has the median, and in
  * parentheses the worst run if that differs.
  */
-export function fullTable(faults: readonly ScenarioResult[]): Table {
+export function productionTable(faults: readonly ScenarioResult[]): Table {
   const columns = figures.filter(({ name }) =>
-    faults.some((fault) => fault.clients.some(({ client }) => valuesOf(fault, client, name).some(Boolean))),
+    faults.some((fault) =>
+      Object.keys(productionRows).some((client) => valuesOf(fault, client, name).some(Boolean)),
+    ),
   );
   const rows = faults.flatMap((fault) =>
     Object.entries(productionRows).map(([client, label], i) => [

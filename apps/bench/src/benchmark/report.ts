@@ -4,7 +4,6 @@ import { fileURLToPath } from 'node:url';
 import { formatMs, formatCount } from '../util/numbers.ts';
 import { conditions } from './conditions.ts';
 import {
-  bulkSizes,
   cacheRows,
   conditionRows,
   durableRows,
@@ -16,10 +15,10 @@ import {
   pubSubRows,
   serviceRows,
 } from './plan.ts';
-import { formatSeconds, fullTable, productionIds } from './production-tables.ts';
+import { formatSeconds, productionTable, productionIds } from './production-tables.ts';
 import { medianOf, type Results, type ScenarioResult, sectionNames } from './results.ts';
 import { publishedLoads } from './throughput/loads.ts';
-import { costTable, ratioTable } from './throughput/tables.ts';
+import { ratioTable } from './throughput/tables.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const files = ['README.md', 'docs/benchmark.md'];
@@ -56,7 +55,7 @@ export function tablesOf(results: Results, page: string = ''): Record<string, st
   };
   const loadIds = publishedLoads.map(({ id }) => id);
   return {
-    production: from(productionIds, (...faults) => markdown(...fullTable(faults))),
+    production: from(productionIds, (...faults) => markdown(...productionTable(faults))),
     headline: from(['S3', 'S1', 'S2'], (...faults) =>
       table(
         headlineRows,
@@ -74,14 +73,9 @@ export function tablesOf(results: Results, page: string = ''): Record<string, st
     ),
     lag: from(
       lagsMs.map((lagMs) => `lag-${lagMs}`),
-      (...lags) => totalsTable('replica', lags),
-    ),
-    bulk: from(
-      bulkSizes.map((size) => `bulk-${size}`),
-      (...sizes) => totalsTable('`addBulk()` of', sizes),
+      lagTable,
     ),
     throughput: from(loadIds, (...loads) => markdown(...ratioTable(loads))),
-    cost: from(loadIds, (...loads) => markdown(...costTable(loads))),
     conditions: from(
       conditions.map(({ id }) => id),
       conditionTable,
@@ -156,14 +150,14 @@ function cacheImpact(result: ScenarioResult): Cell {
 }
 
 /** One row for each result, whose only client has the totals. */
-function totalsTable(heading: string, results: readonly ScenarioResult[]): string {
+function lagTable(...results: readonly ScenarioResult[]): string {
   const quantities = results[0]?.figures ?? [];
   const cells = (result: ScenarioResult): string[] =>
     quantities.map(({ name, unit }) =>
       show(result, 'switchmaster', name, unit === 'ms' ? formatMs : formatCount),
     );
   return markdown(
-    [heading, ...quantities.map(({ title }) => title)],
+    ['replica', ...quantities.map(({ title }) => title)],
     results.map((result) => [result.title, ...cells(result)]),
   );
 }

@@ -1,12 +1,8 @@
-import { formatCount } from '../../util/numbers.ts';
 import type { ScenarioResult, Spread } from '../results.ts';
 import { control, networkDelayMs } from './loads.ts';
 import type { OperationName } from './operations.ts';
 
 type Table = [headings: string[], rows: string[][]];
-
-/** `load` is the ID of a load without its operation. */
-type Column = [load: string, quantity: string, format: (spread: Spread) => string];
 
 const rows: readonly [label: string, operation: OperationName, client: string][] = [
   ['_control: plain ioredis_', 'set', control],
@@ -20,39 +16,26 @@ const rows: readonly [label: string, operation: OperationName, client: string][]
   ['HAProxy', 'set', 'haproxy'],
 ];
 
+/** The heading of each column, and the ID of its load without the operation. */
+const columns: Readonly<Record<string, string>> = {
+  'one at a time': '1',
+  '50 in flight': '50',
+  [`one at a time, ${networkDelayMs} ms of delay`]: '1-delayed',
+};
+
 export function ratioTable(results: readonly ScenarioResult[]): Table {
-  const ratio = ({ median, min, max }: Spread): string =>
-    `${median.toFixed(2)} (${min.toFixed(2)} to ${max.toFixed(2)})`;
-  return tableOf(results, {
-    'one at a time': ['1', 'ratio', ratio],
-    '50 in flight': ['50', 'ratio', ratio],
-    [`one at a time, ${networkDelayMs} ms of delay`]: ['1-delayed', 'ratio', ratio],
-  });
-}
-
-export function costTable(results: readonly ScenarioResult[]): Table {
-  const time = ({ median, min, max }: Spread): string =>
-    `${Math.round(median)} µs (${Math.round(min)} to ${Math.round(max)})`;
-  const rate = ({ median }: Spread): string => formatCount(Number(median.toPrecision(2)));
-  const factor = ({ median }: Spread): string => `${median.toFixed(1)}×`;
-  return tableOf(results, {
-    'added per round trip': ['1', 'added', time],
-    'per second': ['1', 'figure', rate],
-    'CPU time': ['1', 'cpuRatio', factor],
-    'per second with 50': ['50', 'figure', rate],
-    'CPU time with 50': ['50', 'cpuRatio', factor],
-  });
-}
-
-function tableOf(results: readonly ScenarioResult[], columns: Readonly<Record<string, Column>>): Table {
   const cells = (operation: OperationName, name: string): string[] =>
-    Object.values(columns).map(([load, quantity, format]) => {
+    Object.values(columns).map((load) => {
       const result = results.find(({ scenario }) => scenario === `${operation}-${load}`);
-      const spread = result?.clients.find(({ client }) => client === name)?.summary[quantity];
-      return spread ? format(spread) : '–';
+      const spread = result?.clients.find(({ client }) => client === name)?.summary['ratio'];
+      return spread ? formatSpread(spread) : '–';
     });
   return [
     ['client', ...Object.keys(columns)],
     rows.map(([label, operation, client]) => [label, ...cells(operation, client)]),
   ];
+}
+
+function formatSpread({ median, min, max }: Spread): string {
+  return `${median.toFixed(2)} (${min.toFixed(2)} to ${max.toFixed(2)})`;
 }
