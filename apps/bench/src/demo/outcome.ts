@@ -36,6 +36,7 @@ export interface Outcome {
   readonly firstWriteMs: number | null;
   /** The sentinels failed over twice, so the results do not describe a single failover. */
   readonly superseded: boolean;
+  /** The number of rejected writes for each error message. */
   readonly errors: Readonly<Record<string, number>>;
 }
 
