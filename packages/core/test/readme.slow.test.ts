@@ -192,9 +192,9 @@ it('the events table lists every event and its diagnostics channel', async () =>
   );
 });
 
-it('the guard page lists every reason', async () => {
+it('the JSDoc to which the guard page refers explains every reason', async () => {
   const source = await readFile(new URL('../src/topology/reporting/guard-event.ts', import.meta.url), 'utf8');
   const reasons = [...source.matchAll(/^ {2}\| '([\w-]+)'/gm)].map(([, reason = '']) => reason);
   expect(reasons).toContain('grace');
-  expect(reasons.filter((reason) => !readme.includes(`| \`${reason}\` `))).toEqual([]);
+  expect(reasons.filter((reason) => !source.includes(`*/\n  | '${reason}'`))).toEqual([]);
 });

@@ -14,6 +14,7 @@ import { NestFactory } from '@nestjs/core';
 import type { ClientProxy } from '@nestjs/microservices';
 import { HealthCheckService } from '@nestjs/terminus';
 import { Test, type TestingModule } from '@nestjs/testing';
+import { SkipThrottle } from '@nestjs/throttler';
 import { WebSocketGateway, WebSocketServer } from '@nestjs/websockets';
 import { withSentinels } from '@switchmaster/test-support/examples';
 import {
@@ -156,6 +157,21 @@ test('the throttler counts requests across applications', async () => {
   for (let i = 0; i < 6; i++) for (const app of apps) responses.push(await fetch(await app.getUrl()));
   expect(responses.map(({ status }) => status)).toEqual([...Array<number>(10).fill(200), 429, 429]);
   expect(Number(responses.at(-1)?.headers.get('retry-after'))).toSatisfy((s: number) => s > 0 && s <= 60);
+});
+
+test('with @SkipThrottle(), the metrics have no limit, and are served in an outage', async () => {
+  await using own = await startCluster({ replicas: 0, sentinels: 1 });
+  const root = await run(rootModule, 'export { AppModule };', (code) => withSentinels(code, own.sentinels));
+  const { exports } = await run('registerMetrics', 'export { MetricsController, MetricsModule, register };');
+  onTestFinished(() => (exports['register'] as { clear(): void }).clear());
+  SkipThrottle()(exports['MetricsController'] as Type);
+  const modules = [root.exports['AppModule'], exports['MetricsModule']] as Type[];
+  const app = await listen({ imports: [...modules, await moduleOf('ThrottlerModule', 'RateLimitModule')] });
+  const scrape = async (): Promise<number> => (await fetch(`${await app.getUrl()}/metrics`)).status;
+
+  for (let i = 0; i < 11; i++) expect(await scrape()).toBe(200);
+  await own.kill(await own.master());
+  expect(await scrape()).toBe(200);
 });
 
 @WebSocketGateway()

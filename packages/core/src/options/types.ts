@@ -74,7 +74,7 @@ export interface ResolverOptions extends Omit<SentinelSetOptions, 'sentinels'> {
    */
   readonly hold?: false | HoldOptions | undefined;
   /**
-   * What to do while a majority of the sentinels is unreachable, when the master may have been replaced unnoticed: keep
+   * What to do while half or more of the sentinels are unreachable, when the master may have been replaced unnoticed: keep
    * sending traffic, or hold it until the majority is back. Default `'continue'`.
    */
   readonly onMinority?: 'continue' | 'hold' | undefined;

@@ -87,10 +87,10 @@ export interface LossEvent {
   readonly at: number;
 }
 
-/** A majority of the sentinels became unreachable, or reachable again. */
+/** Half or more of the sentinels became unreachable, or a majority is back. */
 export interface MinorityEvent {
   readonly name: string;
-  /** `true` when a majority of the known sentinels became unreachable, `false` when it is reachable again. */
+  /** `true` when half or more of the known sentinels became unreachable, `false` when a majority is back. */
   readonly minority: boolean;
   readonly reachable: number;
   readonly known: number;

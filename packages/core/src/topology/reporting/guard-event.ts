@@ -2,9 +2,9 @@ import type { NodeAddress } from '../../address.ts';
 
 /** Why the guard does not start a failover. Most reasons are temporary. */
 export type GuardReason =
-  /** The master's process has exited, and its supervisor may still restart it. */
+  /** The master refuses connections, and `graceMs` has not passed, so its supervisor may still restart it. */
   | 'grace'
-  /** The master neither replies nor refuses connections: it is busy or frozen, or its host is down. */
+  /** The master is busy or frozen, or its host is down, and `silentMs` has not passed or is `false`. */
   | 'silent'
   /** Too few sentinels have lost their connection to the master to win an election. */
   | 'few-sentinels'
@@ -22,9 +22,9 @@ export type GuardReason =
   | 'no-sentinel'
   /** No replica is eligible for promotion. */
   | 'no-replica'
-  /** The sentinel would choose a replica that has less data than another. */
+  /** The sentinel would choose a replica that has less data than another. The guard waits up to 10 s for its next `INFO`. */
   | 'replica-behind'
-  /** The replication offset of an eligible replica is unknown. */
+  /** A replica that may have the most data is unreachable, or hidden by `replica-announced no`. */
   | 'replica-unseen'
   /**
    * `down-after-milliseconds` is below 1000, so the sentinels would soon mark the new master as down too. The guard
@@ -33,7 +33,7 @@ export type GuardReason =
   | 'down-after'
   /** Failovers are paused by `switchmaster pause`. */
   | 'paused'
-  /** The sentinels monitor the same nodes under another name, and would fail over there as well. */
+  /** The sentinels monitor the same nodes under another name, and failing over both would leave two masters. */
   | 'other-name'
   /** The sentinels' epoch has reached its maximum, so no election is possible. */
   | 'epoch'

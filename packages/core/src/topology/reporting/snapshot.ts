@@ -41,8 +41,9 @@ export interface TopologySnapshot {
   readonly replicas: readonly Replica[];
   /**
    * How many replicas the sentinels could promote now. A write that `WAIT` confirms on this many replicas survives a
-   * failover. A replica stops counting once a majority of the sentinels reports it as down. Connected replicas with
-   * `replica-priority 0` or `replica-announced no` are included, because `WAIT` counts them too.
+   * failover, if all have the same `replica-priority`. A replica stops counting once a majority of the sentinels reports
+   * it as down. Connected replicas with `replica-priority 0` or `replica-announced no` are included, because `WAIT`
+   * counts them too.
    */
   readonly promotableReplicas?: number;
   /**
@@ -55,7 +56,7 @@ export interface TopologySnapshot {
   readonly sentinels: readonly SentinelStatus[];
   /** The config epoch under which the master was accepted. */
   readonly configEpoch: number;
-  /** Whether a majority of the known sentinels is unreachable. If so, the master may already have been replaced. */
+  /** Whether half or more of the known sentinels are unreachable. If so, the master may already have been replaced. */
   readonly minority: boolean;
 }
 
