@@ -1,5 +1,5 @@
 import { closedPort } from '@switchmaster/test-support/closed-port';
-import { eventually, type Address } from '@switchmaster/testing';
+import { eventually, startFakeNode, type Address } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import * as bundle from '../src/bundle.ts';
@@ -86,4 +86,17 @@ test('a duplicate keeps the options that a Proxy overrides', () => {
       key === 'options' ? { ...client.options, keyPrefix: 'a:' } : Reflect.get(client, key),
   });
   expect(track(prefixed.duplicate()).options.keyPrefix).toBe('a:');
+});
+
+test.each(libraries)('%s: a command has the timeout that a Proxy overrides', async (_name, Class) => {
+  await using master = await startFakeNode();
+  master.hang('get');
+  const client = track(createRedis(`redis://${master.host}:${master.port}`, { client: Class }));
+  const withTimeout = new Proxy(client, {
+    get: (_, key): unknown =>
+      key === 'options' ? { ...client.options, commandTimeout: 20 } : Reflect.get(client, key),
+  });
+  await expect(withTimeout.get('while connecting')).rejects.toThrow('Command timed out');
+  await eventually(() => client.status === 'ready');
+  await expect(withTimeout.get('when ready')).rejects.toThrow('Command timed out');
 });
