@@ -260,6 +260,41 @@ describe('optionsFromEnv()', () => {
       undefined,
       {},
     ],
+    ...Object.entries({
+      'REDIS_SENTINEL_ENABLED=false': 'REDIS_SENTINELS names sentinels',
+      'REDIS_SENTINEL_ENABLED=true': undefined,
+      'REDIS_USE_SENTINEL=0': 'REDIS_SENTINELS names sentinels',
+      'REDIS_MODE=standalone': 'REDIS_SENTINELS names sentinels',
+      'REDIS_MODE=Sentinel': undefined,
+      'REDIS_SENTINEL_DB=3': 'the variable for this setting is REDIS_DB',
+      'REDIS_SENTINEL_DB=0': undefined,
+      'REDIS_ENABLE_TLS=true': 'the variable for this setting is REDIS_TLS',
+      'REDIS_SSL=1': 'the variable for this setting is REDIS_TLS',
+      'REDIS_SENTINEL_ENABLE_TLS=true': 'the variable for this setting is REDIS_SENTINEL_TLS',
+      'REDIS_SENTINEL_ENABLE_TLS=false': undefined,
+    }).map(([line, reason]): [Record<string, string>, string | undefined, object] => {
+      const [name = '', value = ''] = line.split('=');
+      return [
+        { REDIS_SENTINELS: 's1', REDIS_MASTER_NAME: 'm', [name]: value },
+        reason && `${name} is ignored, because ${reason}.`,
+        {
+          source: { kind: 'sentinel' },
+          database: undefined,
+          node: { tls: undefined },
+        },
+      ];
+    }),
+    [
+      { REDIS_HOST: 'r1', REDIS_MODE: 'sentinel' },
+      'REDIS_MODE is ignored, because REDIS_HOST names a standalone node.',
+      { source: { kind: 'node' } },
+    ],
+    [{ REDIS_HOST: 'r1', REDIS_MODE: 'single', REDIS_SENTINEL_ENABLED: 'false' }, undefined, {}],
+    [
+      { REDIS_URL: 'sentinel://s1/m', REDIS_SENTINEL_TLS: '1', REDIS_SENTINEL_ENABLE_TLS: '1' },
+      undefined,
+      {},
+    ],
   ])('warns about %o: %s', (env, message, expected) => {
     using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
     expect(parseResolverOptions(optionsFromEnv(env))).toMatchObject(expected);

@@ -1,6 +1,6 @@
 import type { ServerKind } from '../address.ts';
 import type { Location } from './addresses.ts';
-import { onOrOff, serverTexts } from './settings.ts';
+import { onOrOff, serverTexts, type ServerSettings } from './settings.ts';
 import { splitUrls, urlParts } from './url-parts.ts';
 import {
   envVarNamesFor,
@@ -13,6 +13,7 @@ import {
 } from './variables.ts';
 
 const tlsTexts = ['ca', 'cert', 'key', 'servername'] as const;
+const tlsSwitches = ['TLS_ENABLED', 'ENABLE_TLS', 'USE_TLS', 'SSL', 'USE_SSL'];
 
 /**
  * Messages about the variables that are set but not applied, other than by a documented precedence. They are warnings
@@ -120,24 +121,29 @@ function intendedUsername({ url, sentinels = url, node }: DeploymentEnvironment)
 /** Other programs read these variables. They are named unless their value is in effect anyway. */
 function unsupportedNames(
   env: Environment,
-  { node, database }: DeploymentEnvironment,
-  { url }: Location,
+  { node, sentinel, database }: DeploymentEnvironment,
+  { kind, url }: Location,
 ): string[] {
-  const usesTls = url?.secure || (node.tls ?? tlsTexts.some((key) => node[key] !== undefined));
-  const variables: [
-    name: string,
-    replacement: string,
-    parse: (text: string) => unknown,
-    inEffect: unknown,
-  ][] = [
-    ['REDIS_USER', 'REDIS_USERNAME', String, node.username ?? url?.credentials.username ?? 'default'],
-    ['REDIS_DATABASE', 'REDIS_DB', Number, url?.database ?? database ?? 0],
-    ['REDIS_TLS_ENABLED', 'REDIS_TLS', onOrOff, usesTls],
-  ];
-  return variables.flatMap(([name, replacement, parse, inEffect]) => {
-    const text = String(env[name] ?? '').trim();
-    if (text === '' || parse(text) === inEffect) return [];
-    return ignored([name], `the variable for this setting is ${replacement}`);
+  const usesTls = (server: ServerSettings): boolean =>
+    url?.secure || (server.tls ?? tlsTexts.some((key) => server[key] !== undefined));
+  const use = (name: string): string => `the variable for this setting is ${name}`;
+  const byAddress = `${locationVariable(env)} names ${kind === 'node' ? 'a standalone node' : 'sentinels'}`;
+  const variables: [names: string[], reason: string, parse: (text: string) => unknown, inEffect: unknown][] =
+    [
+      [['USER'], use('REDIS_USERNAME'), String, node.username ?? url?.credentials.username ?? 'default'],
+      [['DATABASE', 'SENTINEL_DB'], use('REDIS_DB'), Number, url?.database ?? database ?? 0],
+      [tlsSwitches, use('REDIS_TLS'), onOrOff, usesTls(node)],
+      [tlsSwitches.map((name) => `SENTINEL_${name}`), use('REDIS_SENTINEL_TLS'), onOrOff, usesTls(sentinel)],
+      [['SENTINEL_ENABLED', 'ENABLE_SENTINEL', 'USE_SENTINEL'], byAddress, onOrOff, kind === 'sentinel'],
+      [['MODE'], byAddress, (text) => /sentinel|cluster/.exec(text.toLowerCase())?.[0] ?? 'node', kind],
+    ];
+  return variables.flatMap(([suffixes, reason, parse, inEffect]) => {
+    const differs = (text: string): boolean => text !== '' && parse(text) !== inEffect;
+    const names = suffixes.map((suffix) => `REDIS_${suffix}`);
+    return ignored(
+      names.filter((name) => differs(String(env[name] ?? '').trim())),
+      reason,
+    );
   });
 }
 
