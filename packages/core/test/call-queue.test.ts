@@ -423,3 +423,10 @@ it('without a failover, queued calls are sent in one iteration, although they st
   const sentIn = await Promise.all(Array.from({ length: 10 }, () => fixture.clients.run(slowCall)));
   expect(new Set(sentIn).size).toBe(1);
 });
+
+it('`create` may add defaults to its address', async () => {
+  await using fixture = await createFixture({
+    create: (address) => ({ address: Object.assign(address, { connectTimeout: 5000 }), closed: false }),
+  });
+  expect(await fixture.clients.run(async ({ address }) => address)).toMatchObject({ connectTimeout: 5000 });
+});

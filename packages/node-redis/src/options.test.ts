@@ -8,3 +8,7 @@ test.each([
 ])('the stream gets the timeouts of %j', (options, masterTimeoutMs, clientTimeoutsMs) => {
   expect(streamTimeouts(parseOptions(options), 5000)).toEqual({ masterTimeoutMs, clientTimeoutsMs });
 });
+
+test('`socket.tls: null` counts as not set', () => {
+  expect(() => parseOptions({ socket: { tls: null } })).not.toThrow();
+});

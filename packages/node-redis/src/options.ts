@@ -96,7 +96,7 @@ export function hasAddress({ url, socket }: ClientOptions): boolean {
  * @throws SwitchmasterError `INVALID_OPTION`.
  */
 export function parseOptions(options: ClientOptions, parent?: ClientConfig): ClientConfig {
-  if (hasAddress(options) || options.socket?.tls !== undefined) {
+  if (hasAddress(options) || (options.socket?.tls ?? undefined) !== undefined) {
     throw new SwitchmasterError(
       'INVALID_OPTION',
       'Remove `url` and `socket.host`, `port`, `path` and `tls`: the resolver supplies the address. ' +

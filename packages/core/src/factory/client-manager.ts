@@ -114,7 +114,8 @@ export class ClientManager<Client> {
     const { generation } = this;
     const resolver = this.#resolver;
     const client = Promise.resolve().then(() =>
-      create(resolver.mapAddress(address), () => nodeConnectionOptions(resolver)),
+      // A copy, because a library may add its defaults to the address.
+      create({ ...resolver.mapAddress(address) }, () => nodeConnectionOptions(resolver)),
     );
     const isReplaced = (): boolean => this.generation !== generation || !isMaster(resolver.topology, address);
     // Attached first, so that `ready` is set before anything that waits for the handle continues.

@@ -246,6 +246,12 @@ describe('a URL', () => {
     });
   });
 
+  it.each(['redis', 'rediss'])('%s is not affected by `tls: null`', (scheme) => {
+    const url = `${scheme}+sentinel://s1/mymaster`;
+    const server = { tls: null as never };
+    expect(check({ url, sentinel: server, node: server })).toEqual(check({ url }));
+  });
+
   it('gives nodes the TLS options of the sentinels, unless they have their own', () => {
     const options = { url: 'rediss+sentinel://s1/mymaster', sentinel: { tls: { servername: 'redis' } } };
     expect(check(options).node.tls).toEqual({ servername: 'redis' });
@@ -370,8 +376,8 @@ describe('invalid options are rejected with a clear message', () => {
     ],
     [{ node: { tls: 'yes' } }, '`node.tls`: expected true, false or options of tls.connect(), got a string'],
     [
-      { sentinel: { tls: null } },
-      '`sentinel.tls`: expected true, false or options of tls.connect(), got null',
+      { sentinel: { tls: 1 } },
+      '`sentinel.tls`: expected true, false or options of tls.connect(), got a number',
     ],
     [
       { node: { tls: { minVersion: 'TLSv9' } } },

@@ -66,7 +66,7 @@ export function parseServerOptions(
     origin === undefined || parsed instanceof DynamicCredentials ? parsed : { ...parsed, origin };
   return {
     credentials: fromUrl && isEmpty(explicit) && !isEmpty(fromUrl) ? fromUrl : explicit,
-    tls: parseTls(tls, option) ?? (url?.secure && url.kind === option ? {} : undefined),
+    tls: parseTls(tls ?? undefined, option) ?? (url?.secure && url.kind === option ? {} : undefined),
     lookup,
     family: url?.family,
     replied: new Set(),
@@ -117,7 +117,7 @@ function parseProvider(
 /** Loads certificates and keys once, so that an invalid one fails now instead of at each connection. */
 function parseTls(tls: ServerOptions['tls'], option: ServerKind): ConnectionOptions | undefined {
   if (tls === undefined || typeof tls === 'boolean') return tls ? {} : undefined;
-  if (typeof tls !== 'object' || tls === null)
+  if (typeof tls !== 'object')
     throw invalid(`${option}.tls`, 'true, false or options of tls.connect()', kindOf(tls));
   try {
     createSecureContext(tls);
