@@ -119,3 +119,16 @@ test('Nest closes although a command is blocked', async () => {
   await close();
   expect(await blocked).toMatch(/closed/);
 });
+
+test('ioredis and Nest close before they have connected', async () => {
+  const { createRedis } = await load('@switchmaster/ioredis');
+  const open = await nest('ioredis', 'ioredis', { name: 'unknown', startup: 'background' })();
+  timers.useFakeTimers();
+  const redis = createRedis(deployment);
+  const reply = redis.get('key').catch((error) => error.message);
+  await new Promise((resolve) => redis.once('end', resolve).disconnect());
+  expect(await reply).toMatch(/closed/);
+  const { client, close } = await open();
+  await close();
+  expect(client.status).toBe('end');
+});

@@ -1,5 +1,6 @@
 import type { Client, RedisClass } from './internals.ts';
 import { loadedClasses } from './library.ts';
+import { clientClasses } from './reply-error.ts';
 
 const hooked = new WeakSet<object>();
 let pending: { readonly options: object; readonly callback: (client: Client) => void } | undefined;
@@ -17,9 +18,11 @@ export function onClientCreated(options: object, callback: (client: Client) => v
  * Patches `setStatus()` of a client class. For a class that is not in the module cache, call this before creating the
  * first client.
  */
-export function hookConstructor({ prototype }: RedisClass): void {
+export function hookConstructor(Class: RedisClass): void {
+  const { prototype } = Class;
   if (hooked.has(prototype)) return;
   hooked.add(prototype);
+  clientClasses.add(Class);
   const { setStatus } = prototype;
   Object.assign(prototype, {
     setStatus(this: Client, ...args: unknown[]): void {

@@ -1,4 +1,4 @@
-import type { ResolverOptions } from '@switchmaster/core';
+import { SwitchmasterError, type ResolverOptions } from '@switchmaster/core';
 import {
   eventually,
   startFakeNode,
@@ -91,6 +91,32 @@ describe.each(libraries)('%s: a connection attempt ends as it does for a plain c
       expect(reply).toMatch(outcome);
     });
   });
+});
+
+describe.each(libraries)('%s: a rejected password is a ReplyError of the library', (_, client) => {
+  const ReplyError = Reflect.get(client, 'ReplyError') as new (message: string) => Error;
+
+  test.each(Object.entries(factories))('%s', async (name, create) => {
+    await using master = await startFakeNode({ password: 'right' });
+    await using sentinel = await startFakeSentinel({ master });
+    const sentinels = [{ host: sentinel.host, port: sentinel.port }];
+    const redis = track(create(client as ClientClass, { sentinels, name: 'mymaster', password: 'wrong' }));
+    await expect(redis.get('key')).rejects.toBeInstanceOf(ReplyError);
+    await eventually(() => expect(redis.errors[0]).toBeInstanceOf(ReplyError));
+    if (name === 'plain ioredis') return;
+    expect(redis.errors[0]).toBeInstanceOf(SwitchmasterError);
+    expect(redis.errors[0]).toMatchObject({ code: 'AUTH_REFUSED' });
+    expect(redis.errors[0]).not.toBeInstanceOf(class extends ReplyError {});
+    const others = [new ReplyError('ERR'), new SwitchmasterError('TIMED_OUT', ''), null, 'ERR'];
+    expect(others.map((other) => other instanceof ReplyError)).toEqual([true, false, false, false]);
+  });
+});
+
+test('`tls: null` connects without TLS', async () => {
+  await using master = await startFakeNode();
+  await using sentinel = await startFakeSentinel({ master });
+  const redis = track(createRedis({ name: 'mymaster', sentinels: [sentinel] }, { tls: null as never }));
+  expect(await redis.ping()).toBe('PONG');
 });
 
 test('an unknown master name fails commands after a grace period, unless `maxRetriesPerRequest` is null', async () => {

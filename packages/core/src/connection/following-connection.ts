@@ -149,7 +149,8 @@ export class FollowingConnection {
 
   async #connect(attempt?: ConnectOptions['attempt']): Promise<Socket> {
     const { signal } = (this.#dialing ??= new AbortController());
-    signal.throwIfAborted();
+    // The jsdom of Jest 29 lacks `throwIfAborted()`.
+    if (signal.aborted) throw signal.reason;
     const options = {
       role: this.#role,
       prefer: this.#replicas.prefer,

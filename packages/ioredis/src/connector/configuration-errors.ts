@@ -1,3 +1,4 @@
+import { clearTimeout, setTimeout } from 'node:timers';
 import { isSwitchmasterError } from '@switchmaster/core';
 import type { ClientOptions } from '../options.ts';
 import type { Attempt } from './attempt.ts';

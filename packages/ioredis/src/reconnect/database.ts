@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream';
+import { setImmediate } from 'node:timers';
 import type { Client, Command, PendingCommand } from '../internals.ts';
 import { isClientSetCommand } from './handshake.ts';
 
