@@ -1,6 +1,7 @@
 // Runs a command that packs or publishes, from the root folder. Meanwhile, the links in each package's README lead to
 // the `repository` of the root package.json, if it has one, because their targets are not in the tarball.
 // This cannot be a `prepack` script, because the workspace runs no lifecycle scripts.
+// The working tree is not clean in that time, so `pnpm publish` needs --no-git-checks.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -18,7 +19,11 @@ const originals = (site ? readdirSync('packages') : [])
 process.on('SIGINT', () => {});
 try {
   for (const [path, text] of originals) writeFileSync(path, withAbsoluteLinks(text, posix.dirname(path)));
-  const { status, error } = spawnSync(command, args, { stdio: 'inherit' });
+  // On Windows, pnpm can be a batch file, which only a shell can start.
+  const { status, error } = spawnSync(command, args, {
+    stdio: 'inherit',
+    shell: process.platform === 'win32',
+  });
   if (error) throw error;
   process.exitCode = status ?? 1;
 } finally {

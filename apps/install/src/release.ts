@@ -9,6 +9,7 @@ import { guides, root, version as currentVersion } from './docs.ts';
 import { expectExamples, expectLine } from './expect.ts';
 import { withInstallLines } from './install-lines.ts';
 import { Registry } from './registry.ts';
+import { manifests } from './released/peers.ts';
 import { run } from './run.ts';
 import { TempProject } from './temp-project.ts';
 
@@ -66,6 +67,15 @@ async function publish(): Promise<void> {
         registry.url,
       );
   }
+  // pnpm asks for the second factor only in a terminal, which `script` provides.
+  const release = "script --quiet --return --command 'pnpm run release' /dev/null";
+  match(await inClone(release, registry.environment), /\/-\/auth/);
+  const tags = await inClone('git tag --points-at HEAD');
+  for (const { name } of manifests) {
+    expectLine(tags, `${name}@${version}`);
+    equal((await fetch(`${registry.url}${name}/${version}`)).status, 200, `${name} was not published`);
+  }
+  // After an interruption, the command is run again, and must skip what is published.
   await inClone('pnpm run release', registry.environment);
   equal(await inClone("git status --porcelain -- '*.md'"), '');
   const view = await inClone('npm view @switchmaster/proxy --json 2>/dev/null', registry.environment);
