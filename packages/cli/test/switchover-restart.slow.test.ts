@@ -32,7 +32,7 @@ async function switchOver(
 /** Returns the output of a switchover that must fail. */
 async function failAfter(...args: Parameters<typeof switchOver>): Promise<string> {
   const { exitCode, stdout } = await switchOver(...args);
-  expect(stdout).not.toMatch(/No acknowledged write was lost|may still be a master/);
+  expect(stdout).not.toMatch(/Switched|No acknowledged write was lost|may still be a master/);
   expect(exitCode).toBe(1);
   return stdout;
 }
@@ -57,7 +57,8 @@ describe.concurrent('a switchover fails if the new master', () => {
     await using cluster = await start();
     const output = await failAfter(cluster, 'announce', (node) => cluster.restart(node));
     expect(output).toMatch(/✗ demote[^]*has restarted, and may/);
-    expect(output).toMatch(/discard every write since the promotion, so use them only if \S+ has restarted/);
+    expect(output).toMatch(/discard every write since the promotion, so use them only if \S+ has lost data/);
+    expect(output).toMatch(/without an append-only file .* lower DBSIZE/);
     const [first = '', later = ''] = output.slice(output.indexOf('Unfinished:')).split('When its INFO');
     await runPrintedCommands(cluster, first);
     const promoted = cluster.nodes.find(({ address }) => later.includes(address));

@@ -10,7 +10,8 @@ test.each<[Verdict, boolean]>([
   ['switched', true],
   ['switched-with-trouble', false],
   ['unfinished', false],
-])('the verdict %s says that no write was lost: %s', (verdict, expected) => {
+])('the verdict %s says that it has switched, and that no write was lost: %s', (verdict, expected) => {
   const text = conclusion({ verdict, from: 'a:1', to: 'b:2', pausedMs: 5, steps: [] }, output);
+  expect(text.includes('Switched')).toBe(expected);
   expect(text.includes('No acknowledged write was lost')).toBe(expected);
 });

@@ -128,8 +128,9 @@ function headline(verdict: Verdict, from: string, to: string, colors: Output['co
     case 'switched':
       return colors.green(`Switched: ${to} is the master. No acknowledged write was lost.`);
     case 'switched-with-trouble':
+      // Another failover may have replaced it since.
       return colors.yellow(
-        `Switched to ${to}, but a step failed (see above). Check the deployment with "switchmaster doctor".`,
+        `${to} was promoted, but a step failed (see above). Check the deployment with "switchmaster doctor".`,
       );
     case 'rolled-back':
       return colors.yellow(`Rolled back: ${from} was not replaced by this switchover.`);

@@ -31,5 +31,15 @@ export function recoveryHint({ master, candidate, progress }: SwitchoverContext)
   const [from, to] = [master.label, candidate.label];
   const elapsedMs = performance.now() - (progress.promotedAt ?? 0);
   const seconds = Math.max(0, Math.round((sentinelsDemoteMs - elapsedMs) / 1000));
-  return `${from} has every write from before the switchover, until the sentinels demote it in about ${seconds} s. If ${to} is down, keep it stopped, and run "switchmaster doctor". The following commands discard every write since the promotion, so use them only if ${to} has restarted (see uptime_in_seconds in its INFO). To replace its data with that of ${from}, run CLIENT PAUSE 3600000 WRITE at ${from}, then REPLICAOF ${quote(master.address.host, 'redis-cli')} ${master.address.port} at ${to}. When its INFO shows master_link_status:up, run REPLICAOF NO ONE at ${to}, then "switchmaster repair". If that takes more than 10 s, prevent a failover meanwhile with "switchmaster pause --for 1h".`;
+  const source = `${quote(master.address.host, 'redis-cli')} ${master.address.port}`;
+  return [
+    `${from} has every write from before the switchover, until the sentinels demote it in about ${seconds} s.`,
+    `If ${to} is down, keep it stopped, and run "switchmaster doctor".`,
+    `The following commands discard every write since the promotion, so use them only if ${to} has lost data.`,
+    'That is the case if it has restarted (see uptime_in_seconds in its INFO),',
+    `and either crashed without an append-only file (aof_enabled:0) or has a much lower DBSIZE than ${from}.`,
+    `To replace its data, run CLIENT PAUSE 3600000 WRITE at ${from}, then REPLICAOF ${source} at ${to}.`,
+    `When its INFO shows master_link_status:up, run REPLICAOF NO ONE at ${to}, then "switchmaster repair".`,
+    'If that takes more than 10 s, prevent a failover meanwhile with "switchmaster pause --for 1h".',
+  ].join(' ');
 }
