@@ -190,6 +190,17 @@ describe('recoveryAdvice()', () => {
       /"sentinel monitor" line .* would delete notification-script\.(?!.*SENTINEL REMOVE)/,
     ],
     [
+      'switches back to the old master if its only replica was promoted and has lost its data',
+      outage([promoted('10.0.0.2', '0', { db0: 'keys=9' })], soon),
+      /keep it stopped.* promote 10.0.0.2:6379\..* Is the data of 10.0.0.1:6379 lost or unavailable\?.* SENTINEL FAILOVER/,
+    ],
+    [
+      'does not switch back to the old master while another replica is down',
+      outage([promoted('10.0.0.2', '0', { db0: 'keys=9' }), dead('10.0.0.3')]),
+      /^Start the node with the newest data first/,
+    ],
+    ['does not switch to an only node that is empty', outage([promoted('10.0.0.2', '0')]), /^(?!.*10.0.0.2)/],
+    [
       'ignores a replica that restarted as an empty master',
       unlisted([promoted('10.0.0.2', '0'), dead('10.0.0.3')]),
       /no replica responds either/,

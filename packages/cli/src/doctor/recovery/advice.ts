@@ -44,9 +44,11 @@ export function recoveryAdvice(snapshot: Snapshot): Advice | string {
   if (isFailoverProgressing(snapshot))
     return 'Wait a few seconds for the failover in progress, then run the doctor again.';
   const replicas = replicasByRecency(snapshot);
-  const target = upstreamMaster(snapshot) ?? actingMaster(snapshot, replicas[0]) ?? replicas[0];
+  const newest = upstreamMaster(snapshot) ?? actingMaster(snapshot, replicas[0]) ?? replicas[0];
+  const target = newest ?? formerMaster(snapshot);
   if (!target) return withoutReplica(snapshot);
-  const newer = target.role === 'replica' ? downWithNewerData(snapshot, target) : [];
+  // A former master lacks whatever was written since it was replaced.
+  const newer = newest ? downWithNewerData(snapshot, newest) : snapshot.nodes.filter(isUnresponsive);
   const dueMs = msUntilFailover(snapshot);
   if (newer.length === 0 && dueMs < soonMs && dueMs > -overdueMs && sentinelsWillSelect(snapshot, target)) {
     const seconds = Math.max(0, Math.ceil(dueMs / 1000)) + 2;
@@ -80,6 +82,13 @@ function upstreamMaster(snapshot: Snapshot): NodeSnapshot | undefined {
   return [...snapshot.nodes, ...snapshot.unmonitored].find(
     ({ address, role }) => role === 'master' && upstream && sameAddress(upstream, address),
   );
+}
+
+/** The master from before a failover to its only replica, if that is down and this one was never demoted. */
+function formerMaster(snapshot: Snapshot): NodeSnapshot | undefined {
+  const [node, ...others] = replicasOf(snapshot);
+  const hasData = node?.role === 'master' && (keyCount(node) ?? 0) > 0;
+  return hasData && others.length === 0 && snapshot.nodes.some(isUnresponsive) ? node : undefined;
 }
 
 function sentinelsWillSelect(snapshot: Snapshot, target: NodeSnapshot): boolean {

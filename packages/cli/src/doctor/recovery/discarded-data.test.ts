@@ -19,18 +19,18 @@ function restarted(linkDownSeconds: number, fields: Fields, more: Partial<NodeSn
     second_repl_offset: 101,
     ...fields,
   });
-  const replica = info('10.0.0.2', {
+  const replica = {
     db0: 'keys=100',
     master_replid: 'aa',
     slave_repl_offset: 200,
     master_link_status: 'down',
     master_link_down_since_seconds: linkDownSeconds,
-  });
+  };
   return healthySnapshot(
     nodes({
       '10.0.0.1': { info: master, replicas: [], ...more },
-      '10.0.0.2': { info: replica },
-      '10.0.0.3': { info: replica },
+      '10.0.0.2': { info: info('10.0.0.2', replica) },
+      '10.0.0.3': { info: info('10.0.0.3', replica) },
     }),
   );
 }
@@ -64,6 +64,20 @@ it('a replica that has synchronized is stopped too, and repair still fails', () 
   const finding = restartFinding(restarted(5, {}, { replicas: [online] }));
   expect(finding?.todo).toContain('SHUTDOWN NOW at 10.0.0.1:6379 and 10.0.0.3:6379, and');
   expect(finding?.todo).toContain('Keep each of those nodes stopped until 10.0.0.2:6379 is promoted');
+});
+
+it.each<[string, boolean, Fields]>([
+  ['is behind', true, { slave_repl_offset: 150 }],
+  ['has lost its offset', true, { slave_repl_offset: 1 }],
+  ['has the same data', false, {}],
+])('another replica %s, and is stopped too: %s', (_, isStopped, fields) => {
+  const snapshot = restarted(5, {});
+  const [master, kept, other] = snapshot.nodes as [NodeSnapshot, NodeSnapshot, NodeSnapshot];
+  const changes = Object.entries(fields).map(([name, value]) => [name, `${value}`] as const);
+  const changed = { ...other, info: new Map([...other.info, ...changes]) };
+  expect(adviceOf('replica-link', { ...snapshot, nodes: [master, kept, changed] })).toContain(
+    `of 10.0.0.2:6379 and discard the master's, run SHUTDOWN NOW at 10.0.0.1:6379${isStopped ? ' and 10.0.0.3:6379' : ''}, and`,
+  );
 });
 
 it('no failover is offered once another replica has copied the master', () => {

@@ -75,6 +75,7 @@ export function divergedFrom(snapshot: Snapshot, target: NodeSnapshot): NodeSnap
 
 /** The nodes that are down, and were still receiving writes after `replica` lost its link to the master. */
 export function downWithNewerData(snapshot: Snapshot, replica: NodeSnapshot): NodeSnapshot[] {
+  if (replica.role !== 'replica') return [];
   return snapshot.nodes
     .filter((node) => isUnresponsive(node) || (isLoading(node) && node.role === 'replica'))
     .filter((node) => minDataAgeMs(snapshot, node) + toleranceMs < replicaDataAgeMs(replica));

@@ -3,9 +3,9 @@ import { mayReplaceMaster } from '@switchmaster/core/internal';
 import { type Advice, formatSteps, runAt } from '../advice.ts';
 import { count, duration, list } from '../format.ts';
 import { isFailingOver, keyCount, replicasAheadOfMaster } from '../outage.ts';
-import { isConnected, masterOf, type NodeSnapshot, type Snapshot } from '../snapshot.ts';
+import { isConnected, isSameProcess, masterOf, type NodeSnapshot, type Snapshot } from '../snapshot.ts';
 import { forcedFailover } from './forced-failover.ts';
-import { linkDownMs, replicasByRecency } from './newest-data.ts';
+import { hasSameData, linkDownMs, replicasByRecency } from './newest-data.ts';
 
 /** How to keep the data that only replicas have, after the master has restarted without it. */
 export function outdatedMasterAdvice(snapshot: Snapshot): Advice | string {
@@ -43,17 +43,20 @@ function describeChoice(master: NodeSnapshot, replicas: readonly NodeSnapshot[])
   ].join(' ');
 }
 
-/** How to keep `replica` from copying the master. Replicas that have copied it stop too, so that none is promoted. */
+/** How to keep `replica` from copying the master. Replicas with other data stop too, so that none is promoted. */
 export function howToKeep(snapshot: Snapshot, replica: NodeSnapshot): string {
-  const copies = snapshot.nodes.filter((node) => node !== replica && isConnected(snapshot, node));
-  const shutdown = snapshot.nodes
-    .filter((node) => node === masterOf(snapshot) || copies.includes(node))
-    .flatMap((node) => runAt([node], waitsForReplicas(node) ? ['SHUTDOWN', 'NOW'] : ['SHUTDOWN']));
+  const others = snapshot.nodes.filter((node) => !isSameProcess(node, replica));
+  const copies = others.filter((node) => isConnected(snapshot, node));
+  const stale = others.filter((node) => node.role === 'replica' && !hasSameData(node, replica));
+  const stopped = others.filter((node) => [masterOf(snapshot), ...copies, ...stale].includes(node));
+  const shutdown = stopped.flatMap((node) =>
+    runAt([node], waitsForReplicas(node) ? ['SHUTDOWN', 'NOW'] : ['SHUTDOWN']),
+  );
   // A replica that has copied the master can overtake this one's offset, and would then be promoted instead.
   const failover = copies.length > 0 ? undefined : forcedFailover(snapshot, replica);
   return [
     `To keep the data of ${formatAddress(replica.address)} and discard the master's, run ${formatSteps(shutdown)}, and run the doctor again.`,
-    `Keep ${copies.length > 0 ? 'each of those nodes' : 'the master'} stopped until ${formatAddress(replica.address)} is promoted, even if it has an append-only file.`,
+    `Keep ${stopped.length > 1 ? 'each of those nodes' : 'the master'} stopped until ${formatAddress(replica.address)} is promoted, even if it has an append-only file.`,
     'Do not use SIGTERM or "systemctl stop": since Redis 7, the master then synchronizes its replicas first.',
     'If a supervisor such as systemd or Kubernetes would restart the master,',
     failover ? `leave it running, and run ${formatSteps(failover)}.` : 'turn that off first.',
