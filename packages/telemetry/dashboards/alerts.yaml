@@ -2,6 +2,8 @@
 # can use the same master name if their targets differ in a label such as `job` or `namespace`.
 groups:
   - name: switchmaster
+    # At the default of one minute, the next failover could replace a loss before RedisWritesLost has fired.
+    interval: 15s
     rules:
       - alert: RedisWithoutMaster
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_master) == 0

@@ -8,6 +8,8 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 const promtool = process.env['PROMTOOL'] ?? 'promtool';
 const hasPromtool = spawnSync(promtool, ['--version']).status === 0;
 const rules = fileURLToPath(new URL('../dashboards/alerts.yaml', import.meta.url));
+/** promtool ignores the interval of a rule group. Prometheus' default is one minute. */
+const evaluation_interval = /^ +interval: (\w+)/m.exec(readFileSync(rules, 'utf8'))?.[1] ?? '1m';
 
 /** The value of a series from each minute on. */
 type Steps = Readonly<Record<number, number | 'stale'>>;
@@ -99,6 +101,11 @@ describe.runIf(hasPromtool).each([15, 60])('at a scrape interval of %i s', (ever
     expect(checkAlert('RedisWritesLost', 5.5, { all: [losing(136)] }, {})).toContain('SUCCESS');
   });
 
+  test('RedisWritesLost fires although a clean failover follows a minute later', () => {
+    const twice = { [switches]: { 0: 0, 5: 1, 6: 2 }, switchmaster_lost_bytes: { 0: 0, 5: 4000, 6: 0 } };
+    expect(checkAlert('RedisWritesLost', 5.75, { twice: [twice] }, {})).toContain('SUCCESS');
+  });
+
   test('RedisStaleMaster does not fire again when a process restarts', () => {
     const witness = { switchmaster_stale_master_seconds: { 0: 0, 1: 20 } };
     expect(checkAlert('RedisStaleMaster', 8, {}, { demoted: [witness, from(7, 0, witness)] })).toContain(
@@ -187,7 +194,7 @@ function runPromtool(group: object): string {
   const folder = mkdtempSync(join(tmpdir(), 'switchmaster-alerts-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'tests.yaml');
-  writeFileSync(file, JSON.stringify({ rule_files: [rules], evaluation_interval: '15s', tests: [group] }));
+  writeFileSync(file, JSON.stringify({ rule_files: [rules], evaluation_interval, tests: [group] }));
   const { stdout, stderr } = spawnSync(promtool, ['test', 'rules', file], { encoding: 'utf8' });
   return `${stdout}${stderr}`;
 }
