@@ -45,11 +45,12 @@ const outcomes = names.map((client): Outcome => ({
   superseded: false,
   errors: {},
 }));
+const frozen = outcomes.map((outcome): Outcome => ({ ...outcome, fault: 'freeze', superseded: true }));
 
 describe.each(widths)('in %i columns', (width) => {
   test.each([
     ['a run', renderView(view, width, plain)],
-    ['the table', renderOutcomes(outcomes, width, plain)],
+    ['the table', renderOutcomes([...outcomes, ...frozen], width, plain)],
     ['the summary', renderSummary(outcomes)],
   ])('%s fits', (_, text) => {
     expect(text.split('\n').filter((line) => line.length > width)).toEqual([]);
@@ -67,7 +68,12 @@ test('the summary is one sentence about the first fault', () => {
   );
 });
 
-test('the summary names each fault in which the sentinels failed over twice', () => {
-  const frozen = outcomes.map((outcome): Outcome => ({ ...outcome, fault: 'freeze', superseded: true }));
-  expect(renderSummary([...outcomes, ...frozen])).toContain('a second failover: freeze)');
+test('a second failover marks its rows, and leaves the summary alone', () => {
+  const lines = renderOutcomes([...outcomes, ...frozen], 79, plain).split('\n');
+  const marked = lines.filter((line) => line.includes(' * '));
+  expect(marked).toHaveLength(frozen.length);
+  expect(marked[0]).toContain('freeze');
+  expect(lines.at(-1)).toMatch(/^\* .*second failover.*short timeouts\.$/);
+  expect(renderOutcomes(outcomes, 79, plain)).not.toContain('*');
+  expect(renderSummary([...outcomes, ...frozen])).toBe(renderSummary(outcomes));
 });

@@ -81,24 +81,28 @@ export function exitCode(outcomes: readonly Outcome[]): 0 | 1 {
 // Minimum terminal width for wide column gaps.
 const wideTerminal = 90;
 const headings = ['fault', 'client', 'acknowledged', 'lost', 'rejected', 'hung', 'pause'];
+const secondFailoverNote = '* There was a second failover, which Sentinel can start at short timeouts.';
 
 export function renderOutcomes(outcomes: readonly Outcome[], width: number, colors: Colors): string {
   const highlight = (value: number): string =>
     value > 0 ? colors.red(colors.bold(formatCount(value))) : colors.green('0');
-  const rows = outcomes.flatMap(({ client, fault, acked, lost, failed, hung, longestGapMs }, i) => {
-    const isSameFault = outcomes[i - 1]?.fault === fault;
-    const gap = formatMs(longestGapMs);
-    const counts = [
-      formatCount(acked),
-      highlight(lost),
-      highlight(failed),
-      highlight(hung),
-      hung > 0 ? colors.red(`> ${gap}`) : gap,
-    ];
-    const row = [isSameFault ? '' : fault, client, ...counts];
-    return i > 0 && !isSameFault ? [headings.map(() => ''), row] : [row];
-  });
-  return renderTable(rows, { headings, textColumns: 2, gap: width < wideTerminal ? 1 : 3, colors });
+  const rows = outcomes.flatMap(
+    ({ client, fault, acked, lost, failed, hung, longestGapMs, superseded }, i) => {
+      const isSameFault = outcomes[i - 1]?.fault === fault;
+      const gap = formatMs(longestGapMs);
+      const counts = [
+        formatCount(acked),
+        highlight(lost),
+        highlight(failed),
+        highlight(hung),
+        hung > 0 ? colors.red(`> ${gap}`) : gap,
+      ];
+      const row = [isSameFault ? '' : fault, superseded ? `${client} *` : client, ...counts];
+      return i > 0 && !isSameFault ? [headings.map(() => ''), row] : [row];
+    },
+  );
+  const table = renderTable(rows, { headings, textColumns: 2, gap: width < wideTerminal ? 1 : 3, colors });
+  return outcomes.some(({ superseded }) => superseded) ? `${table}\n\n${secondFailoverNote}` : table;
 }
 
 /** One sentence about the first fault, which by default is the planned failover. */
@@ -112,10 +116,7 @@ export function renderSummary(outcomes: readonly Outcome[]): string {
       'without switchmaster',
     ),
   ];
-  const distorted = new Set(outcomes.flatMap((outcome) => (outcome.superseded ? [outcome.fault] : [])));
-  const warning =
-    distorted.size > 0 ? `\n(unreliable, because of a second failover: ${[...distorted].join(', ')})` : '';
-  return `The ${faults[fault].title} lost ${losses.join(',\nand ')}${warning}.`;
+  return `The ${faults[fault].title} lost ${losses.join(',\nand ')}.`;
 }
 
 function lossOf(outcomes: readonly Outcome[], side: string): string[] {
