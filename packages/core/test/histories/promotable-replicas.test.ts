@@ -3,6 +3,7 @@ import type { ReportedReplica } from '../../src/topology/replies/sentinel-messag
 import { snapshot } from '../../src/topology/reporting/snapshot.ts';
 import {
   A,
+  aborted,
   B,
   C,
   hasReplicas,
@@ -11,9 +12,11 @@ import {
   listed,
   lists,
   lost,
+  publishes,
   reports,
   runHistory,
   settled,
+  stage,
   threeSentinels,
   type History,
   type ObservationAt,
@@ -23,6 +26,13 @@ const down = { healthy: false, isDown: true };
 const allList = (...replicas: ReportedReplica[]): ObservationAt[] =>
   threeSentinels.map((sentinel) => reports(sentinel, A, 1, { replicas }));
 const twoReplicas: History = [...settled, [100, ...allList(listed(B), listed(C))]];
+const excluded = { healthy: false, isExcluded: true } as const;
+const afterReset = allList(listed(B, excluded), listed(C, excluded));
+const promotionOfB = [
+  reports('s1', A, 1, { leading: true, replicas: [listed(B, excluded), listed(C)] }),
+  ...allList(listed(B, excluded), listed(C)).slice(1),
+  lists(A, C),
+];
 const s1SeesCDown = reports('s1', A, 1, { replicas: [listed(B), listed(C, down)] });
 
 test.each<[string, ObservationAt[], number]>([
@@ -51,6 +61,24 @@ test.each<[string, ObservationAt[], number]>([
     [...allList(listed(B), listed(C, down)), lists(A, B, C)],
     1,
   ],
+  ['the sentinels were reset, and the master lists both', [...afterReset, lists(A, B, C)], 2],
+  [
+    'one has priority 0, and only the master knows of its link',
+    [...allList(listed(B), listed(C, { priority: 0, healthy: false })), lists(A, B, C)],
+    2,
+  ],
+  [
+    'the old master is online, although the sentinels still report its old role',
+    [
+      ...threeSentinels.map((s) => reports(s, B, 2, { replicas: [listed(A, excluded), listed(C)] })),
+      isMaster(B),
+      lists(B, A, C),
+    ],
+    2,
+  ],
+  ['the promotion has disconnected the candidate', [stage('s1', 'waiting', B), ...promotionOfB], 2],
+  ['the same, before the selection is read', [publishes('s1', { kind: 'begun' }), ...promotionOfB], 2],
+  ['the same, after an abort', [stage('s1', 'waiting', B), ...promotionOfB, aborted('s1')], 1],
   ['all sentinels become unreachable', [hasReplicas(A, 2), ...threeSentinels.map((s) => lost(s))], 2],
 ])('promotable replicas: %s', (_, observations, count) => {
   const { end } = runHistory([...twoReplicas, [200, ...observations]]);
