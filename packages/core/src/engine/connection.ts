@@ -44,7 +44,7 @@ export interface Confirming {
   wait: 'none' | 'pending' | 'failed';
   /** The replicas have the commands before this sequence number. */
   through: number;
-  /** When the last reply that was held back stops waiting. */
+  /** When the resolver stopped asking for confirmation; `Infinity` while it does. */
   until: number;
 }
 

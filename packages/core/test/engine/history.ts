@@ -76,7 +76,8 @@ const steps: Record<string, Step> = {
   pass: (driver, ms) => driver.pass(Number(ms)),
   /** The event loop does not poll until the next `poll`. */
   stall: (driver, ms) => driver.stall(Number(ms)),
-  poll: (driver) => driver.poll(),
+  /** `poll 100`: the poll was 100 ms ago, and the event loop has stalled since. */
+  poll: (driver, ms) => driver.poll(ms === undefined ? undefined : driver.now - Number(ms)),
   end: (driver) => driver.dispatch({ type: 'end' }),
   destroy: (driver) => driver.dispatch({ type: 'destroy' }),
   /** `set isCongested` or `set isCongested false` */

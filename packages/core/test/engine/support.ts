@@ -165,8 +165,8 @@ export class TestDriver {
     this.pass(ms);
   }
 
-  poll(): void {
-    this.#stalledAt = undefined;
+  poll(stalledAt?: number): void {
+    this.#stalledAt = stalledAt;
     if (this.#wantsPoll) this.dispatch({ type: 'wake' });
     this.#wantsPoll = false;
   }

@@ -177,6 +177,24 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR a`,
   ],
   [
+    'nor does it if the stall begins before the reply has passed the reply check',
+    {},
+    `${connected}
+    begin 2
+    client: INCR a
+      to A: INFO, INCR a, INFO
+    stall 100
+    A: info(10)|:1|info(20)
+    stall 1500
+    poll 1500
+    ${moved}
+    poll
+    B: promoted(10)
+      close A
+      moved
+      to B: INCR a`,
+  ],
+  [
     'it releases the reply after the next poll, also if the resolver has discarded the failover',
     {},
     `${waiting}
