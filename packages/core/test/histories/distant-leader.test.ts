@@ -56,7 +56,7 @@ cases('a leader that is far away', [
   {
     title: 'traffic is released if no selection follows',
     history: [...begun(60), [5000, tick]],
-    actions: [start, '1004 hold failover', '1970 release confirmed'],
+    actions: [start, '1004 hold failover', '2000 release confirmed'],
   },
   {
     title: 'nothing is held early if the master is down',

@@ -108,8 +108,9 @@ const startedAs =
     role: { kind: 'master', offset: 0, replicas: 0, instance: { runId, peer: undefined, startedBy: 0 } },
   });
 
-const withoutSetting: ObservationAt = () => ({
+const withoutSetting: ObservationAt = (askedAt) => ({
   type: 'role',
+  askedAt,
   address: A,
   role: { kind: 'master', offset: 0, replicas: 0, history: { id: 'a', offset: 0 }, wantsReplicas: false },
 });

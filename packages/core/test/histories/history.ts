@@ -133,12 +133,17 @@ export const isMaster =
 /** A master and its own list of replicas. */
 export const lists =
   (address: NodeAddress, ...online: NodeAddress[]): ObservationAt =>
-  () => ({ type: 'role', address, role: { kind: 'master', offset: 0, replicas: online.length, online } });
+  (askedAt) => ({
+    type: 'role',
+    address,
+    askedAt,
+    role: { kind: 'master', offset: 0, replicas: online.length, online },
+  });
 /** A master that reports its number of replicas, and whether `min-replicas-to-write` is set. */
 export const hasReplicas =
   (address: NodeAddress, replicas: number, wantsReplicas?: boolean): ObservationAt =>
-  () => ({
-    ...{ type: 'role', address },
+  (askedAt) => ({
+    ...{ type: 'role', address, askedAt },
     role: { kind: 'master', offset: 0, replicas, ...(wantsReplicas !== undefined && { wantsReplicas }) },
   });
 interface HistoryFields extends WriteCounters {
@@ -172,7 +177,7 @@ export const isRefused =
   () => ({ type: 'restriction', restriction: { server, command, right: undefined, message: '' } });
 export const isReplicaOf =
   (address: NodeAddress, of: NodeAddress | undefined, offset = 0, linkUp = true): ObservationAt =>
-  () => ({ type: 'role', address, role: { kind: 'replica', of, linkUp, offset } });
+  (askedAt) => ({ type: 'role', address, askedAt, role: { kind: 'replica', of, linkUp, offset } });
 /** A replica that has no link to its master. */
 export const isUnlinked = (address: NodeAddress): ObservationAt => isReplicaOf(address, A, 0, false);
 export const readFrom =
@@ -180,7 +185,12 @@ export const readFrom =
   () => ({ type: 'readers', nodes });
 export const isDown =
   (address: NodeAddress): ObservationAt =>
-  () => ({ type: 'role', address, role: { kind: 'unreachable', error: new Error('refused') } });
+  (askedAt) => ({
+    type: 'role',
+    address,
+    askedAt,
+    role: { kind: 'unreachable', error: new Error('refused') },
+  });
 export const suspect =
   (address: NodeAddress): ObservationAt =>
   () => ({ type: 'suspect', address });
@@ -195,6 +205,11 @@ export const listed = (address: NodeAddress, fields: Partial<ReportedReplica> = 
   ...{ ...address, healthy: true, masterLinkDownMs: 0, offset: 0, lagBytes: 0, priority: 100 },
   ...fields,
 });
+/** A reply to a poll that was sent at `askedAt`, for example before a stall. */
+export const polledAt =
+  (askedAt: number, reply: ObservationAt): ObservationAt =>
+  () =>
+    reply(askedAt);
 export const tick: ObservationAt = () => ({ type: 'tick' });
 
 export type History = readonly (readonly [at: number, ...ObservationAt[]])[];

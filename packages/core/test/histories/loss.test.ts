@@ -6,6 +6,7 @@ import {
   isDown,
   isMaster,
   isReplicaOf,
+  polledAt,
   promoted,
   reports,
   reportsHistory,
@@ -45,6 +46,15 @@ cases(
         [10_000, isReplicaOf(A, B)],
       ],
       actions: [...actions, '200 loss A 0', '10000 loss A 0, final'],
+    },
+    {
+      title: 'is not taken from a poll that was sent before the move',
+      history: [
+        ...watched,
+        [200, polledAt(166, reportsHistory(A, 'a', 500))],
+        [250, reportsHistory(A, 'a', 540)],
+      ],
+      actions: [...actions, '250 loss A 40'],
     },
     {
       title: 'includes later writes of other clients to the old master',

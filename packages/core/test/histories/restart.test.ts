@@ -9,6 +9,7 @@ import {
   isMaster,
   letter,
   listed,
+  polledAt,
   readFrom,
   reports,
   reportsHistory,
@@ -66,6 +67,15 @@ cases(
       history: [...saved, [210, reportsHistory(B, 'a', 600, replica), reply], [5000, tick]] satisfies History,
       actions: [...actions, ...(isReported ? ['210 loss A unknown, final'] : [])],
     })),
+    {
+      title: 'is not ruled out by polls that were sent before the restart',
+      history: [
+        ...saved,
+        [210, ...[B, C].map((one) => polledAt(30, reportsHistory(one, 'a', 600, replica)))],
+        [260, ...[B, C].map((one) => reportsHistory(one, 'a', 700, replica))],
+      ],
+      actions: [...actions, '260 loss A unknown, final'],
+    },
     {
       title: 'is reported if no replica shows where the stream ended',
       history: [...saved, [210, ...[B, C].map((one) => reportsHistory(one, 'a', 550, replica))]],

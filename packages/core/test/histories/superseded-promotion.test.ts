@@ -6,6 +6,7 @@ import {
   isMaster,
   isReplicaOf,
   lost,
+  polledAt,
   reports,
   settled,
   start,
@@ -35,6 +36,11 @@ cases("a master that becomes a replica of a superseded leader's candidate", [
   {
     title: 'is not followed if that leader was lost just before',
     history: [...superseded, [550, lost('s1')], demotion],
+    actions: held,
+  },
+  {
+    title: "is not followed if its last role `master` was requested before that leader's last report",
+    history: [...superseded, [540, reports('s1', C, 3)], [550, polledAt(490, isMaster(C))], demotion],
     actions: held,
   },
   {

@@ -95,7 +95,7 @@ export function dueFailoverKey(topology: Topology, now: number): string | undefi
     return wasHeldFor(topology, failover) || now >= holdDueAt(topology, failover)
       ? keyOf(failover)
       : undefined;
-  const key = `start ${topology.failoverStart?.at ?? ''}`;
+  const key = `start ${topology.failoverStart?.earliestAt ?? ''}`;
   return topology.hold?.id === `failover ${key}` || now >= earlyHoldDueAt(topology) ? key : undefined;
 }
 

@@ -20,7 +20,7 @@ export function lossOf(topology: Topology, change: MasterChange): Loss | undefin
   const { from, since, replication, loss } = change;
   const role = topology.roles.get(addressKey(from));
   const isFinal = !topology.formerMasters.some(({ address }) => sameAddress(address, from));
-  if (!isFinal && (role === undefined || role.at <= since)) return undefined;
+  if (!isFinal && (role === undefined || role.askedAt <= since)) return undefined;
   const lastWrite = role && currentLastWrite(role, change);
   const measured = lastWrite && measure(role, lastWrite, replication, loss);
   // If the old master is down, or has replaced its data, keep the last measurement.

@@ -70,7 +70,7 @@ function hasKeptAllWrites(topology: Topology, { address, since, lastOffset }: Re
 }
 
 function replicationSince(role: RoleReport | undefined, since: number): Replication | undefined {
-  return role && role.kind !== 'unreachable' && role.history && role.at >= since ? role : undefined;
+  return role && role.kind !== 'unreachable' && role.history && role.askedAt >= since ? role : undefined;
 }
 
 /** A partial resynchronization keeps that position as the replica's second one. A full one erases it. */

@@ -16,6 +16,6 @@ export function trackSupersededPromotion(topology: Topology, now: number): Topol
   )?.[1].failover?.candidate;
   if (candidate) return { ...topology, superseded: { candidate, reportedAt: now } };
   const role = superseded && master && topology.roles.get(addressKey(master));
-  const isOver = superseded && role?.kind === 'master' && role.at > superseded.reportedAt;
+  const isOver = superseded && role?.kind === 'master' && role.askedAt > superseded.reportedAt;
   return isOver ? { ...topology, superseded: undefined } : topology;
 }

@@ -30,6 +30,7 @@ const reports = (name: string, master: NodeAddress | undefined): [string, Sentin
       peers: [],
       tickMs: undefined,
       askedAt: 0,
+      since: 0,
     },
   });
 
@@ -54,7 +55,9 @@ function topology({ sentinels, role, master, heldFor }: Known): Topology {
     ...emptyTopology(settings, 0),
     sentinels: new Map(sentinels),
     master,
-    roles: new Map(role && [[addressKey(A), { ...role, address: A, peer: undefined, at: 0, since: 0 }]]),
+    roles: new Map(
+      role && [[addressKey(A), { ...role, address: A, peer: undefined, askedAt: 0, readAt: 0, since: 0 }]],
+    ),
     hold: heldFor && {
       kind: heldFor,
       id: heldFor,

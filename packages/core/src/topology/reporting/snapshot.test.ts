@@ -46,6 +46,7 @@ function sentinel(name: string, report?: Partial<Report & { askedAt: number }>):
           peers: [],
           tickMs: undefined,
           askedAt: 0,
+          since: 0,
         },
         ...report,
       },

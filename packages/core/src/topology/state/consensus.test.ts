@@ -51,6 +51,7 @@ function view(
       })),
       tickMs: undefined,
       askedAt: 0,
+      since: 0,
     },
   };
 }

@@ -14,6 +14,8 @@ export interface SentinelView {
   readonly report:
     | (Report & {
         readonly askedAt: number;
+        /** When the first report with this master and config epoch was read. */
+        readonly since: number;
         /** The shortest measured round trip. */
         readonly roundTripMs?: number | undefined;
       })
