@@ -65,6 +65,14 @@ export const connected = (sentinel: string): ObservationAt => view(sentinel, 'co
 export const lost = (sentinel: string, lastSeenAt?: number): ObservationAt =>
   view(sentinel, 'lost', lastSeenAt);
 
+export const queryFails =
+  (sentinel: string): ObservationAt =>
+  (now) => {
+    const observation = connected(sentinel)(now);
+    if (observation.type !== 'sentinel') return observation;
+    return { ...observation, view: { ...observation.view, error: new Error('invalid reply') } };
+  };
+
 interface ReportFields {
   readonly leading?: boolean;
   readonly isMasterDown?: boolean;

@@ -92,7 +92,13 @@ cases('an early move', [
     title: 'is not made if a sentinel has done so before the discovery',
     history: [
       [0, ...threeSentinels.map(connected), reports('s1', A), reports('s2', A), markedDown],
-      [5000, stage('s1', 'selected', B), isMaster(A), reports('s3', A)],
+      [
+        5000,
+        stage('s1', 'selected', B),
+        isMaster(A),
+        reports('s3', A),
+        reports('s1', A, 1, { leading: true }),
+      ],
       ...promotion.slice(1),
     ],
     actions: ['5000 start A', '5000 hold failover'],

@@ -7,12 +7,12 @@ import {
   B,
   C,
   cases,
-  connected,
   isMaster,
   keyOf,
   lost,
   promoted,
   promotedChanges,
+  queryFails,
   reports,
   runHistory,
   start,
@@ -23,14 +23,6 @@ import {
 
 /** The announcement is due at 1670. */
 const leaderLost: History = [...promoted, [1500, lost('s1')], [1650, isMaster(A), isMaster(B)]];
-
-const queryFails =
-  (sentinel: string): ObservationAt =>
-  (now) => {
-    const observation = connected(sentinel)(now);
-    if (observation.type !== 'sentinel') return observation;
-    return { ...observation, view: { ...observation.view, error: new Error('invalid reply') } };
-  };
 
 describe.each([
   { switchOn: 'promotion', held: [...promotedChanges, '1500 hold leader-lost'], back: 'move B→A undone' },

@@ -64,13 +64,13 @@ cases('a resolver that starts during a failover', [
     actions: ['20 start A', '20 hold failover'],
   },
   {
-    title: "holds after a stall, when the leader's events are newer than every report",
+    title: "waits after a stall, when the leader's events are newer than every report",
     history: [
       [0, ...allConnected, ...others, reports('s1', A)],
       [2000, stage('s1', 'selected', B, 2000), stage('s1', 'promoted', B, 2000), isMaster(A)],
       [2060, reports('s2', B, 2), isMaster(B)],
     ],
-    actions: ['2000 start A', '2000 hold failover', '2060 move A→B announcement'],
+    actions: ['2060 start B'],
   },
   {
     title: 'does not hold for a promotion that a later failover has reversed',

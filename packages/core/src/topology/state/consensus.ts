@@ -1,5 +1,5 @@
 import { addressKey, type NodeAddress } from '../../address.ts';
-import type { Report } from '../replies/sentinel-messages.ts';
+import type { Notice, Report } from '../replies/sentinel-messages.ts';
 
 /** The known state of one sentinel. */
 export interface SentinelView {
@@ -19,6 +19,10 @@ export interface SentinelView {
         /** The shortest measured round trip. */
         readonly roundTripMs?: number | undefined;
       })
+    | undefined;
+  /** Its last event about a failover, on the current connection. `lateMs` is how long that may have been unread. */
+  readonly lastEvent?:
+    | { readonly notice: Notice; readonly readAt: number; readonly lateMs: number }
     | undefined;
   /** The last connection or query error. */
   readonly error: Error | undefined;

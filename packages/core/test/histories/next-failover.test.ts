@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest';
+import { step } from '../../src/topology/decisions.ts';
+import { confirmUntil } from '../../src/topology/holds/pending-promotion.ts';
+import {
+  A,
+  B,
+  C,
+  aborted,
+  cases,
+  isMaster,
+  keyOf,
+  lost,
+  publishes,
+  queryFails,
+  reports,
+  runHistory,
+  settled,
+  stage,
+  start,
+  type History,
+} from './history.ts';
+
+/* The process stalls until 5000. Meanwhile s1 has replaced A with B, and s2 has begun to replace B. */
+
+const first = [stage('s1', 'promoted', B, 4000), publishes('s1', { kind: 'switched', from: A, to: B })];
+const announcement = [5010, reports('s1', B, 2), reports('s3', B, 2), isMaster(B)] as const;
+const held = [start, '5000 hold failover'];
+const second = stage('s2', 'waiting', C, 4000);
+const bothRead: History = [...settled, [5000, ...first, second], announcement];
+
+cases('after a stall through two failovers, traffic', [
+  ...[
+    { order: 'in order', candidate: C, events: [...first, second] },
+    { order: 'in reverse order', candidate: C, events: [second, ...first] },
+    { order: 'of a return to the old master', candidate: A, events: [...first, stage('s2', 'waiting', A)] },
+  ].map(({ order, candidate, events }) => ({
+    title: `is held for the second, with the events ${order}`,
+    history: [
+      ...settled,
+      [5000, ...events],
+      announcement,
+      [5300, reports('s2', B, 2, { failover: { stage: 'waiting', candidate } }), isMaster(B)],
+    ] satisfies History,
+    actions: [...held, '5300 move A→B announcement', '5300 hold failover'],
+  })),
+  {
+    title: 'is held for the second if the report has no candidate, because SENTINEL REPLICAS is denied',
+    history: [...bothRead, [5020, reports('s2', B, 2, { leading: true })]],
+    actions: [...held, '5020 move A→B announcement', '5020 hold failover'],
+  },
+  {
+    title: 'is held for the second if its leader already names the candidate',
+    settings: { switchOn: 'announcement' },
+    history: [...bothRead, [5020, reports('s2', C, 3, { failover: { stage: 'promoted', candidate: C } })]],
+    actions: [...held, '5020 move A→B announcement', '5020 hold failover'],
+  },
+  {
+    title: 'skips the first new master if the second failover has ended',
+    history: [
+      ...settled,
+      [5000, ...first, publishes('s2', { kind: 'switched', from: B, to: C })],
+      announcement,
+      [5020, reports('s2', C, 3), isMaster(C)],
+    ],
+    actions: [...held, '5020 move A→C announcement'],
+  },
+  ...Object.entries({ aborts: aborted, 'is lost': lost, 'sends an invalid reply': queryFails }).map(
+    ([what, observation]) => ({
+      title: `moves if the second leader ${what}`,
+      history: [...bothRead, [5020, observation('s2')]] satisfies History,
+      actions: [...held, '5020 move A→B announcement'],
+    }),
+  ),
+  {
+    title: 'is not held for a sentinel that has lost the election for the first',
+    history: [
+      ...settled,
+      [5000, publishes('s2', { kind: 'begun' }), ...first],
+      [5005, reports('s2', A, 1, { leading: true })],
+      announcement,
+    ],
+    actions: [...held, '5010 move A→B announcement'],
+  },
+  {
+    title: 'moves without waiting if holds are disabled',
+    settings: { holdTimeoutMs: undefined },
+    history: bothRead,
+    actions: [start, '5010 move A→B announcement'],
+  },
+]);
+
+test('the move requests the report for which it waits', () => {
+  const [, changes] = step(runHistory(bothRead).end, { type: 'tick' }, 5011);
+  expect(changes).toEqual([{ type: 'ask', sentinel: keyOf('s2') }]);
+});
+
+test.each([
+  ['the next failover', reports('s2', B, 2, { leading: true }), 5505],
+  ['an election for the last one', reports('s2', A, 1, { leading: true }), -Infinity],
+])('confirmation after a move, if a sentinel has begun %s', (_, report, until) => {
+  const { end } = runHistory([
+    ...settled,
+    [5000, publishes('s2', { kind: 'begun' }), ...first],
+    [5005, report, reports('s1', B, 2), isMaster(B)],
+  ]);
+  expect([end.master, confirmUntil(end)]).toEqual([B, until]);
+});
