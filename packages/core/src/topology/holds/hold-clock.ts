@@ -1,10 +1,12 @@
 import type { Topology } from '../state/topology.ts';
 
-/** While a hold or discovery can time out, the rules run at least this often. */
-const heartbeatMs = 100;
-
-/** A longer gap between two runs means that the process was stalled. */
-const maxGapMs = 2 * heartbeatMs;
+/**
+ * While a hold or discovery can time out, the rules run at least this often. A gap of twice that means that the process
+ * was stalled. The timeout of discovery is short, and barely covers the handshake with a distant sentinel.
+ */
+function heartbeatMs({ master }: Topology): number {
+  return master ? 100 : 10;
+}
 
 /**
  * Extends the timeouts of a hold by the time in which the process did not run. Otherwise a hold could expire during a stall,
@@ -13,7 +15,7 @@ const maxGapMs = 2 * heartbeatMs;
  */
 export function discountStall(topology: Topology, now: number): Topology {
   const gapMs = now - topology.decidedAt;
-  if (!canTimeOut(topology) || gapMs <= maxGapMs) return { ...topology, decidedAt: now };
+  if (!canTimeOut(topology) || gapMs <= 2 * heartbeatMs(topology)) return { ...topology, decidedAt: now };
   const holdCauses = topology.holdCauses.map((cause) =>
     cause.until > topology.decidedAt
       ? { ...cause, since: cause.since + gapMs, until: cause.until + gapMs }
@@ -23,11 +25,15 @@ export function discountStall(topology: Topology, now: number): Topology {
     ? (topology.firstReportAt ?? 0) + gapMs
     : topology.firstReportAt;
   const hold = topology.hold && { ...topology.hold, reportAt: topology.hold.reportAt + gapMs };
-  return { ...topology, hold, holdCauses, firstReportAt, decidedAt: now };
+  const failoverStart = topology.failoverStart && {
+    ...topology.failoverStart,
+    readAt: topology.failoverStart.readAt + gapMs,
+  };
+  return { ...topology, hold, holdCauses, failoverStart, firstReportAt, decidedAt: now };
 }
 
 export function nextHeartbeatAt(topology: Topology): number {
-  return canTimeOut(topology) ? topology.decidedAt + heartbeatMs : Infinity;
+  return canTimeOut(topology) ? topology.decidedAt + heartbeatMs(topology) : Infinity;
 }
 
 function canTimeOut(topology: Topology): boolean {
