@@ -26,6 +26,10 @@ export function beginBatch(engine: Engine, connection: Connection): Draft {
   return { engine, connection, batch, exchanges: [], session: connection.reader.predict() };
 }
 
+/**
+ * Adds a command. `request` is what the client has sent, and `sent` is what the server gets: a rewritten form, or a
+ * substitute whose reply is replaced by `localReply`.
+ */
 export function add(draft: Draft, request: Request, sent: Request = request, localReply?: Buffer): Exchange {
   const exchange = createExchange(request, draft.batch, draft.session, sent);
   exchange.localReply = localReply;
@@ -53,6 +57,7 @@ export function isDenied(reply: string): boolean {
 export function writeBatch({ engine, connection, batch, exchanges, session }: Draft, commands: number): void {
   if (exchanges.length === 0) return;
   const output = new ByteRanges();
+  // A client's blocking command takes precedence over the engine's own `WAIT`.
   let blocker: Exchange | undefined;
   for (const exchange of exchanges) {
     const { source, from, to, tail, command } = exchange.sent;
