@@ -63,6 +63,25 @@ describe.each([
     },
   ]);
 
+  /** The reports at 1700 are from a time when the leader could still announce the promotion. */
+  const lostLate: History = [
+    ...promoted,
+    [1700, reports('s2', A), reports('s3', A)],
+    [3800, isMaster(A), isMaster(B), lost('s1')],
+  ];
+
+  test.each([
+    [0, undefined],
+    [11, expect.anything()],
+  ])(
+    'after a late leader is lost, only a later report ends the hold: asked %i ms ago',
+    (askedMsAgo, hold) => {
+      expect(runHistory(lostLate, settings).end.hold).toBeDefined();
+      const { end } = runHistory([...lostLate, [3810, reports('s2', A, 1, { askedMsAgo })]], settings);
+      expect(end.hold).toEqual(hold);
+    },
+  );
+
   test('the diagnosis says if the other sentinels no longer monitor the master', () => {
     const removed: History = [
       ...leaderLost,

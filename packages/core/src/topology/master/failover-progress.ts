@@ -2,23 +2,17 @@ import { sameAddress, type NodeAddress } from '../../address.ts';
 import type { FailoverStage, Notice, Report } from '../replies/sentinel-messages.ts';
 import { reportingSentinels } from '../state/consensus.ts';
 import { isMaster, oneWayLatencyMs } from '../state/selectors.ts';
-import type { Failover, Topology } from '../state/topology.ts';
+import type { Failover, Provisional, Topology } from '../state/topology.ts';
 import { beginOutage } from './master-outage.ts';
 
 /* Records how far a failover has got, from the events and the reports of its leader. */
 
 export type TimedReport = Report & { readonly askedAt: number; readonly roundTripMs?: number | undefined };
 
-export function loseLeader(topology: Topology, key: string): Topology {
-  return {
-    ...topology,
-    failover:
-      topology.failover?.leader === key ? { ...topology.failover, leaderLost: true } : topology.failover,
-    provisional:
-      topology.provisional?.leader === key
-        ? { ...topology.provisional, leaderLost: true }
-        : topology.provisional,
-  };
+export function loseLeader(topology: Topology, key: string, now: number): Topology {
+  const lose = <T extends Failover | Provisional>(claim: T | undefined): T | undefined =>
+    claim?.leader === key && !claim.leaderLost ? { ...claim, leaderLost: true, leaderLostAt: now } : claim;
+  return { ...topology, failover: lose(topology.failover), provisional: lose(topology.provisional) };
 }
 
 export function recordReportedFailover(
