@@ -1,7 +1,7 @@
 import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'node:net';
 import { connect as connectTls, TLSSocket, type ConnectionOptions } from 'node:tls';
 import { addressKey, formatAddress, type NodeAddress, type ServerKind } from '../address.ts';
-import { deadline } from '../clock.ts';
+import { deadline, now } from '../clock.ts';
 import { markTransient, SwitchmasterError, toSentence } from '../errors.ts';
 import { lookupHost, LookupTimeoutError } from './lookup.ts';
 import { CommandFallbacks } from './command-fallbacks.ts';
@@ -83,7 +83,9 @@ export function dial(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
     const target = endpoint.mapAddress(endpoint.address);
     let stopLookup = ignore;
     const startTimeout = (): (() => void) =>
-      deadline(endpoint.connectTimeoutMs, () => fail(new Error(timeoutMessage(endpoint, socket)), true));
+      connectDeadline(endpoint.connectTimeoutMs, () =>
+        fail(new Error(timeoutMessage(endpoint, socket)), true),
+      );
     const lookup: LookupFunction = (host, options, callback) => {
       cancelTimeout();
       stopLookup = lookupHost(host, options, endpoint.tls?.lookup ?? endpoint.lookup, (result) => {
@@ -126,6 +128,19 @@ export function dial(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
 }
 
 function ignore(): void {}
+
+/** A timer that is this late has expired during an event-loop stall. */
+const stallMs = 100;
+
+/** A connection makes no progress during a stall, so a timeout that has expired in one starts once more. */
+function connectDeadline(timeoutMs: number, onExpired: () => void): () => void {
+  const dueAt = now() + timeoutMs;
+  let cancel = deadline(timeoutMs, () => {
+    if (now() < dueAt + stallMs) onExpired();
+    else cancel = deadline(timeoutMs, onExpired);
+  });
+  return () => cancel();
+}
 
 function open(endpoint: Endpoint, { host, port }: NodeAddress, lookup: LookupFunction): Socket {
   const { address, tls } = endpoint;
