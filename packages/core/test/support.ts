@@ -1,7 +1,7 @@
-import { createHook } from 'node:async_hooks';
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TlsOptions } from 'node:tls';
+import { assertNoLeaksOf } from '@switchmaster/test-support/leaks';
 import {
   eventually,
   type Address,
@@ -16,7 +16,7 @@ import {
   startFakeNode,
   startFakeSentinel,
 } from '@switchmaster/testing';
-import { afterAll, afterEach, expect } from 'vitest';
+import { expect } from 'vitest';
 import {
   addressOf,
   createResolver,
@@ -293,45 +293,7 @@ export async function write(resolver: Resolver, key: string): Promise<string | u
   }
 }
 
-/** Fails any test of the calling file that leaks a socket or timer created by core, including unref'd ones. */
+/** Fails any test of the calling file that leaks a socket or timer created by core. */
 export function assertNoLeaks(): void {
-  const made = new Map<Resource, Error>();
-  // A `destroy` hook would make Node.js track every promise, which is slow.
-  const hook = createHook({
-    init(_, type, __, resource: Resource) {
-      if (type !== 'Timeout' && type !== 'TCPWRAP') return;
-      const limit = Error.stackTraceLimit;
-      Error.stackTraceLimit = 50;
-      made.set(resource, new Error(type));
-      Error.stackTraceLimit = limit;
-    },
-  }).enable();
-  const open = (): Error[] => [...made].flatMap(([resource, where]) => (isOpen(resource) ? [where] : []));
-  afterEach(async () => {
-    try {
-      await eventually(() => expect(open().flatMap(createdByCore)).toEqual([]));
-    } finally {
-      // Only the leaking test should fail.
-      made.clear();
-    }
-  });
-  afterAll(() => void hook.disable());
-}
-
-/** A timer, or the handle of a socket. */
-interface Resource {
-  readonly _destroyed?: boolean;
-  readonly fd?: number;
-}
-
-function isOpen({ _destroyed: isOver, fd = -1 }: Resource): boolean {
-  return isOver === false || fd >= 0;
-}
-
-/**
- * Stacks are formatted lazily, because that is 100 times slower than capturing them and most resources close in time.
- */
-function createdByCore({ message, stack = '' }: Error): string[] {
-  const line = stack.split('\n').find((one) => one.includes('/packages/core/src/'));
-  return line === undefined ? [] : [`${message} ${line.trim()}`];
+  assertNoLeaksOf('core');
 }

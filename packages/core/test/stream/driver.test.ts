@@ -1,13 +1,17 @@
 import { once } from 'node:events';
+import { stat } from 'node:fs/promises';
 import { Duplex } from 'node:stream';
-import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { eventually } from '@switchmaster/testing';
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { now } from '../../src/clock.ts';
 import { createFailoverStream, type Follower, type Resolver } from '../../src/index.ts';
 import { scheduleHold } from '../../src/event-loop/due-holds.ts';
-import { fullPoll, polledThrough } from '../../src/event-loop/poll-clock.ts';
+import { fullPoll, polledThrough, recentMs } from '../../src/event-loop/poll-clock.ts';
 import { markAddress } from '../../src/wire/socket-address.ts';
 import { untilClockIsQuiet } from '../quiet-clock.ts';
+import { assertNoLeaks } from '../support.ts';
 
+assertNoLeaks();
 beforeAll(untilClockIsQuiet);
 
 const iteration = (): Promise<void> => new Promise(setImmediate);
@@ -28,13 +32,14 @@ async function setUp() {
     topology: { phase: 'following', verified: true, master, sentinels: [], replicas: [] },
     on: () => () => {},
     follow: (follower: Follower) => (followers.push(follower), () => {}),
-    connect: () => Promise.resolve(markAddress(socket as never, master)),
+    suspect: () => {},
+    connect: vi.fn<Resolver['connect']>(() => Promise.resolve(markAddress(socket as never, master))),
   };
   const stream = createFailoverStream(resolver as unknown as Resolver);
   onTestFinished(() => void stream.destroy());
   await once(stream, 'connect');
   await iteration();
-  return { stream, socket, written, followers };
+  return { stream, socket, written, followers, resolver };
 }
 
 test('a hold that is due begins before the next write, and is reported after it', async () => {
@@ -58,12 +63,25 @@ test.each([
   socket.emit('data', Buffer.from(before));
   await fullPoll();
   await iteration();
+  // Continues in the poll phase. After a slow write, a new iteration of the event loop would be a proof by itself.
+  await stat('.');
   const writtenAt = now();
   stream.write('GET a\r\n');
-  await new Promise((resolve) => process.nextTick(resolve));
   // Makes the poll clock old enough to be advanced.
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 15);
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1.5 * recentMs);
+  await new Promise((resolve) => process.nextTick(resolve));
   socket.emit('data', Buffer.from(`${before && 'a\r\n'}$-1\r\n`));
   await iteration();
   expect(polledThrough() >= writtenAt).toBe(isProof);
+});
+
+test('the delay before a new connection leaves no timer behind', async () => {
+  const { stream, socket, written, resolver } = await setUp();
+  resolver.connect.mockImplementation(
+    ({ signal } = {}) => new Promise((_, reject) => signal?.addEventListener('abort', reject)),
+  );
+  stream.write('SET a 1\r\n');
+  await eventually(() => expect(written.join('')).toContain('SET a 1'));
+  socket.emit('data', Buffer.from("-READONLY You can't write against a read only replica.\r\n"));
+  await eventually(() => expect(resolver.connect).toHaveBeenCalledTimes(2));
 });

@@ -3,7 +3,10 @@ import { connect as dial, createServer, type AddressInfo, type Socket } from 'no
 import { eventually, startCluster, type ClusterOptions } from '@switchmaster/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { createResolver, type AdapterStreamOptions } from '../../src/index.ts';
+import { assertNoLeaks } from '../support.ts';
 import { rawClient } from './raw-client.ts';
+
+assertNoLeaks();
 
 /** Once armed, a request that contains `trigger` limits the replies on its connection to `passBytes` until `resume()`. */
 async function startRelay(port: number, trigger: string, passBytes: number) {

@@ -2,10 +2,12 @@ import { once } from 'node:events';
 import { connect, createServer, Socket, type AddressInfo } from 'node:net';
 import { Duplex } from 'node:stream';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createFailoverStream, createResolver, type Resolver } from '../../src/index.ts';
-import { deadAddress } from '../support.ts';
+import { assertNoLeaks, deadAddress } from '../support.ts';
 import { rawClient } from './raw-client.ts';
+
+assertNoLeaks();
 
 let cluster: Cluster;
 let master: ClusterNode;
@@ -14,11 +16,11 @@ let resolver: Resolver;
 beforeAll(async () => {
   cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
   master = await cluster.master();
-  resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
 });
-afterAll(async () => {
-  await resolver.close();
-  await cluster.stop();
+afterAll(() => cluster.stop());
+beforeEach((context) => {
+  resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+  context.onTestFinished(() => resolver.close());
 });
 
 const kinds: [string, () => Socket][] = [

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { restoreError } from '../../src/adapter/index.ts';
 import {
   confirmWrite,
@@ -9,8 +9,10 @@ import {
   type AdapterStreamOptions,
   type Resolver,
 } from '../../src/index.ts';
-import { deadAddress } from '../support.ts';
+import { assertNoLeaks, deadAddress } from '../support.ts';
 import { rawClient } from './raw-client.ts';
+
+assertNoLeaks();
 
 let cluster: Cluster;
 let resolver: Resolver;
@@ -22,11 +24,11 @@ beforeAll(async () => {
     downAfterMs: 60_000,
     nodeUsers: ['user app on >old ~* &* +@all'],
   });
-  resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
 });
-afterAll(async () => {
-  await resolver.close();
-  await cluster.stop();
+afterAll(() => cluster.stop());
+beforeEach((context) => {
+  resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+  context.onTestFinished(() => resolver.close());
 });
 
 const connect = (options: AdapterStreamOptions = {}, source: Resolver = resolver) =>
