@@ -187,6 +187,7 @@ export class FakeResolver implements Resolver {
   async master({ signal }: MasterOptions = {}): Promise<NodeAddress> {
     for (;;) {
       if (this.#isClosed) throw this.#closedError();
+      if (signal?.aborted) throw abortError(this.name, signal);
       const { master, verified, phase } = this.#topology;
       if (master && verified && phase !== 'holding') return master;
       await this.#nextChange(signal);
@@ -293,7 +294,6 @@ export class FakeResolver implements Resolver {
   #nextChange(signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
       const abort = (): void => reject(abortError(this.name, signal));
-      if (signal?.aborted) return abort();
       signal?.addEventListener('abort', abort, { once: true });
       this.#waiting.add(() => {
         signal?.removeEventListener('abort', abort);
