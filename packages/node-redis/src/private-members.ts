@@ -10,7 +10,7 @@ import { isVersion6, type Client, type Library } from './library.ts';
  * - `args` of a command in `multi()`, and the members of `LeaseBackend`. The first `exec()` or `use()` would throw.
  * - That arguments are encoded only when they are written (`QueuedCommand`), and that `SELECT()` records its database.
  *
- * Those in `sentinel/subscription-transfer.ts` are not checked, because only versions with `createMultiDbSentinel()` need them.
+ * Those in `sentinel/subscription-transfer.ts` are checked on use, because only `createMultiDbSentinel()` needs them.
  */
 export const privateMembers = {
   client: ['_self', '_executeMulti', '_executePipeline'],
@@ -70,10 +70,13 @@ export function assertSentinelInternals(library: Library, sentinel: object): voi
 
 function assertMembers(owner: keyof typeof privateMembers, object: object): void {
   const [missing] = missingMembers(owner, object);
-  if (missing === undefined) return;
-  throw new SwitchmasterError(
+  if (missing !== undefined) throw missingMemberError(owner, missing);
+}
+
+export function missingMemberError(owner: string, name: string): SwitchmasterError {
+  return new SwitchmasterError(
     'INVALID_OPTION',
-    `This version of node-redis is not supported: its ${owner} has no \`${missing}\`. ` +
+    `This version of node-redis is not supported: its ${owner} has no \`${name}\`. ` +
       'Update @switchmaster/node-redis, or install node-redis 6.4.',
   );
 }

@@ -1,15 +1,17 @@
 // `register.slow.test.ts` has the switches of a real `createMultiDbSentinel()`. These tests choose their moment.
+import { createRequire } from 'node:module';
+import { loadRenamed } from '@switchmaster/test-support/renamed-library';
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import * as redis from 'redis';
 import { expect, onTestFinished, test } from 'vitest';
-import { invoke } from '../src/library.ts';
+import { invoke, type Library } from '../src/library.ts';
 import { creators, type Sentinel } from './sentinels.ts';
 
-async function start(options?: object): Promise<[Sentinel, Cluster]> {
+async function start(options?: object, library: Library = redis): Promise<[Sentinel, Cluster]> {
   const cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
   onTestFinished(() => cluster.stop());
   const sentinelRootNodes = cluster.sentinels.map(({ host, port }) => ({ host, port }));
-  const sentinel = creators(redis)['preload hook']({ name: cluster.name, sentinelRootNodes, ...options });
+  const sentinel = creators(library)['preload hook']({ name: cluster.name, sentinelRootNodes, ...options });
   onTestFinished(() => sentinel.destroy());
   await eventually(() => sentinel.connect());
   return [sentinel, cluster];
@@ -53,4 +55,13 @@ test('a switch that interrupts another one causes no error', async () => {
   await eventually(async () =>
     expect([await one.publish('news', ''), await other.publish('news', '')]).toEqual([1, 0]),
   );
+});
+
+test('a switch throws and keeps the subscriptions if node-redis has renamed the method that removes them', async () => {
+  const entry = createRequire(import.meta.url).resolve('@redis/client');
+  const library = loadRenamed(entry, /dist\/lib\/(?!commands\/)/, /\bremoveAllPubSubListeners\b/g);
+  const [from] = await start({}, library as Library);
+  await from.subscribe('news', ignore);
+  expect(() => invoke(from, '_extractPubSubListeners', [])).toThrow('has no `removeAllPubSubListeners`');
+  expect(await from.publish('news', '')).toBe(1);
 });

@@ -1,5 +1,6 @@
 import { queueOf } from '../internals.ts';
 import { invoke } from '../library.ts';
+import { missingMemberError } from '../private-members.ts';
 import type { Backend } from './backend.ts';
 
 /** The listeners of each channel, by the type of subscription. */
@@ -9,10 +10,15 @@ type Listeners = Readonly<Record<string, ReadonlyMap<string, unknown>>>;
 export function transferMethods(backend: Backend): object {
   return {
     _extractPubSubListeners(): unknown {
-      const subscriber = backend.connections.takeSubscriber();
-      const listeners = subscriber && queueOf(subscriber)?.removeAllPubSubListeners?.();
+      const { connections } = backend;
+      if (!connections.currentSubscriber)
+        return { CHANNELS: new Map(), PATTERNS: new Map(), SHARDED: new Map() };
+      const queue = queueOf(connections.currentSubscriber.client);
+      if (!queue?.removeAllPubSubListeners) throw missingMemberError('queue', 'removeAllPubSubListeners');
+      const subscriber = connections.takeSubscriber();
+      const listeners = queue.removeAllPubSubListeners();
       subscriber?.destroy();
-      return listeners ?? { CHANNELS: new Map(), PATTERNS: new Map(), SHARDED: new Map() };
+      return listeners;
     },
     async _adoptPubSubListeners(listeners: Listeners): Promise<void> {
       const used = Object.entries(listeners).filter(([, channels]) => channels.size > 0);
