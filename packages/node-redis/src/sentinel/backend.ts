@@ -19,12 +19,21 @@ export interface BackendOwner extends EventEmitter {
   readonly clientSideCache?: { onPoolClose(): void } | undefined;
 }
 
-/** One use of a leased connection. */
+/** One use of a connection from the pool behind `use()` and `acquire()`, which node-redis calls a lease. */
 export interface LeaseHandle {
   readonly connection: NodeConnection;
   /** Only the first call has an effect. */
   readonly release: () => Promise<void>;
 }
+
+/**
+ * A `sentinel` behaves like node-redis' sentinel object. A `client` also behaves like an ordinary client:
+ * - It applies a top-level `url`, which node-redis' sentinel object ignores.
+ * - It emits the errors of all its connections as `error` by default.
+ * - It emits `reconnecting` and `ready` for the subscriptions' connection too.
+ * - `close()` lets `use()` finish.
+ */
+export type BackendKind = 'sentinel' | 'client';
 
 const forwardedEvents = ['connect', 'ready', 'reconnecting', 'end', 'invalidate', 'ping-interval'];
 
@@ -35,23 +44,18 @@ export class Backend implements LeaseBackend<LeaseHandle> {
   readonly keyPrefix: unknown;
   readonly #library: Library;
   readonly #config: SentinelConfig;
-  readonly #lease: ResolverLease;
+  readonly #resolverLease: ResolverLease;
   readonly #owner: BackendOwner;
   readonly #isClient: boolean;
   readonly #closing = new Set<Connections>();
   #connections: Connections | undefined;
 
-  /**
-   * With `isClient`, the object also behaves like an ordinary client: it emits the errors and reconnects of all its
-   * connections, and `close()` lets `use()` finish.
-   *
-   * @throws SwitchmasterError `INVALID_OPTION`.
-   */
-  constructor(library: Library, options: SentinelOptions, owner: BackendOwner, isClient: boolean) {
-    this.#isClient = isClient;
+  /** @throws SwitchmasterError `INVALID_OPTION`. */
+  constructor(library: Library, options: SentinelOptions, owner: BackendOwner, kind: BackendKind) {
+    this.#isClient = kind === 'client';
     this.#library = library;
-    this.#config = parseSentinelOptions(isClient ? options : withoutIgnoredOptions(options));
-    this.#lease = new ResolverLease(this.#config.resolver);
+    this.#config = parseSentinelOptions(this.#isClient ? options : withoutIgnoredOptions(options));
+    this.#resolverLease = new ResolverLease(this.#config.resolver);
     this.#owner = owner;
     this.keyPrefix = this.#config.keyPrefix;
   }
@@ -73,7 +77,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
   }
 
   get masterNode(): NodeAddress | undefined {
-    const master = this.#lease.current?.topology.master;
+    const master = this.#resolverLease.current?.topology.master;
     return this.isReady && master ? this.#dialedAddress(master) : undefined;
   }
 
@@ -81,12 +85,14 @@ export class Backend implements LeaseBackend<LeaseHandle> {
   get replicaNodes(): Map<NodeAddress, number> {
     if (!this.isOpen || this.#config.replicaPoolSize === 0) return new Map();
     const { replicas } = this.connections;
-    const all = this.#lease.resolver.replicas();
+    const all = this.#resolverLease.resolver.replicas();
     return new Map(all.map((one) => [this.#dialedAddress(one), replicas.countConnectionsTo(one)]));
   }
 
   get sentinelNode(): NodeAddress | undefined {
-    const connected = this.#lease.current?.topology.sentinels.find(({ state }) => state === 'connected');
+    const connected = this.#resolverLease.current?.topology.sentinels.find(
+      ({ state }) => state === 'connected',
+    );
     return connected && { host: connected.host, port: connected.port };
   }
 
@@ -161,7 +167,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     const owner = this.#owner;
     const connections = new Connections({
       library: this.#library,
-      lease: this.#lease,
+      resolverLease: this.#resolverLease,
       config: this.#config,
       clientSideCache: owner.clientSideCache,
       onError: (type, error, isLoss) => this.#emitError(type, error, isLoss),
@@ -180,7 +186,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
    */
   #emitError(type: NodeType, cause: Error, isLoss: boolean): void {
     const error = renameOptionsInError(cause, optionNames);
-    this.#owner.emit('client-error', { type, node: this.#lease.current?.topology.master, error });
+    this.#owner.emit('client-error', { type, node: this.#resolverLease.current?.topology.master, error });
     const isWanted =
       (this.#config.emitsClientErrors ?? this.#isClient) || (!isLoss && isSwitchmasterError(error));
     if (isWanted && this.#owner.listenerCount('error') > 0) this.#owner.emit('error', error);
@@ -188,7 +194,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
 
   /** node-redis reports a node by its address after `nodeAddressMap`. */
   #dialedAddress(announced: NodeAddress): NodeAddress {
-    const { host, port } = this.#lease.resolver.mapAddress(announced);
+    const { host, port } = this.#resolverLease.resolver.mapAddress(announced);
     return { host, port };
   }
 }

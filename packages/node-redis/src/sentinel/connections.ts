@@ -12,7 +12,7 @@ export type NodeType = 'MASTER' | 'REPLICA';
 
 export interface ConnectionsOptions {
   readonly library: Library;
-  readonly lease: ResolverLease;
+  readonly resolverLease: ResolverLease;
   readonly config: SentinelConfig;
   readonly clientSideCache: object | undefined;
   readonly onError: (type: NodeType, error: Error, isLoss: boolean) => void;
@@ -37,13 +37,13 @@ export class Connections {
   #isRef = true;
 
   constructor(options: ConnectionsOptions) {
-    const { library, lease, config, clientSideCache } = options;
+    const { library, resolverLease, config, clientSideCache } = options;
     const discard = (connection: NodeConnection): void => void this.#close(connection).catch(() => {});
     this.#options = options;
     const clientOptions: object = { ...config.client, ...(clientSideCache && { clientSideCache }) };
     this.master = this.#add(
       'MASTER',
-      createClientIn({ library, lease, identity: config.identity }, clientOptions),
+      createClientIn({ library, lease: resolverLease, identity: config.identity }, clientOptions),
     );
     this.leases = new LeasePool(config.masterPoolSize, () => this.#openToMaster(), discard);
     this.replicas = new ReplicaPool(config.replicaPoolSize, (one) => this.#openToReplica(one), discard);
@@ -72,7 +72,7 @@ export class Connections {
   }
 
   async connect(): Promise<void> {
-    const resolver = this.#options.lease.acquire(this);
+    const resolver = this.#options.resolverLease.acquire(this);
     const { signal } = this.#stopUpdates;
     const listen = (unsubscribe: () => void): void => signal.addEventListener('abort', unsubscribe);
     listen(resolver.on('switch', ({ to }) => this.#options.onMasterChange(to)));
@@ -119,7 +119,7 @@ export class Connections {
     this.#ended.abort(reason);
     this.#stopUpdates.abort(reason);
     this.leases.end(reason);
-    this.#options.lease.release(this);
+    this.#options.resolverLease.release(this);
   }
 
   /** Reports an error after each failed discovery attempt, as node-redis does, and rejects after the last one. */
@@ -174,7 +174,7 @@ export class Connections {
   #add(type: NodeType, client: Client): NodeConnection {
     const connection = new NodeConnection(client, {
       masterTimeoutMs: this.#options.config.masterTimeoutMs,
-      diagnose: () => diagnose(this.#options.lease.current),
+      diagnose: () => diagnose(this.#options.resolverLease.current),
       onError: (error, isLoss) => {
         if (!this.#ended.signal.aborted) this.#options.onError(type, error, isLoss);
       },

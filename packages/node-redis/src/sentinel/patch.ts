@@ -40,7 +40,7 @@ export function patchSentinel(
 ): Sentinel {
   assertSentinelInternals(library, sentinel);
   const self = selfOf(sentinel);
-  const backend = new Backend(library, options, self, extension !== undefined);
+  const backend = new Backend(library, options, self, extension ? 'client' : 'sentinel');
   replaceExecute(self, (isReadOnly, command) => backend.run(isReadOnly, command));
   Object.defineProperties(self, {
     isOpen: { get: () => backend.isOpen },
