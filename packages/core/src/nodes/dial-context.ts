@@ -57,6 +57,9 @@ export interface DialFailure {
   readonly error?: SwitchmasterError;
 }
 
+/** The node did nothing wrong, but traffic is held or has moved. */
+const tryAgain: DialFailure = {};
+
 export async function dialAndCheckRole(
   context: DialContext,
   address: NodeAddress,
@@ -82,17 +85,19 @@ export async function dialMaster(
 ): Promise<DialSuccess | DialFailure> {
   const result =
     (await context.takeSpare(address, signal)) ?? (await dialAndCheckRole(context, address, signal));
-  if (!result.connection && isBusy(result.error))
-    return (await dialBusyMaster(context, address, signal)) ?? result;
-  if (result.connection && !context.isUsable(address)) context.recordRole(address, result.role);
-  if (result.connection && result.role.kind === 'master') {
-    if (context.isUsable(address)) return result;
-    result.connection.destroy();
-    return {};
+  if (!result.connection) {
+    if (isBusy(result.error)) return (await dialBusyMaster(context, address, signal)) ?? result;
+    if (!signal.aborted) context.suspect(address);
+    return result;
   }
-  result.connection?.destroy();
+  // This reply may be the one that verifies the master.
+  if (!context.isUsable(address)) context.recordRole(address, result.role);
+  const isMaster = result.role.kind === 'master';
+  if (isMaster && context.isUsable(address)) return result;
+  result.connection.destroy();
+  if (isMaster) return tryAgain;
   if (!signal.aborted) context.suspect(address);
-  return result.connection ? { error: roleMismatchError(address) } : result;
+  return { error: roleMismatchError(address) };
 }
 
 /** The role is not recorded: it lacks the offset and the run ID, and the node accepts no writes yet. */
