@@ -16,8 +16,16 @@ const patching = [
 ];
 const units = ['{packages,apps}/*/src/**/*.test.ts', 'test/*.test.ts'];
 
-function project(name: string, include: string[], except: readonly string[]): TestProjectInlineConfiguration {
-  return { extends: true, test: { name, include, exclude: [...configDefaults.exclude, ...except] } };
+function project(
+  name: string,
+  include: string[],
+  except: readonly string[],
+  options: { testTimeout?: number } = {},
+): TestProjectInlineConfiguration {
+  return {
+    extends: true,
+    test: { name, include, exclude: [...configDefaults.exclude, ...except], ...options },
+  };
 }
 
 const types: TestProjectInlineConfiguration = {
@@ -41,7 +49,8 @@ function projectsOf(isShort: boolean): TestProjectInlineConfiguration[] {
     project('core', core, skipped),
     project('servers', onServers, [...core, ...patching, ...skipped]),
     { extends: true, test: { name: 'patching', include: patching, exclude: skipped, isolate: true } },
-    project('units', units, [...onServers, ...skipped]),
+    // These tests wait for no election, so one that hangs can fail sooner.
+    project('units', units, [...onServers, ...skipped], { testTimeout: 15_000 }),
     // `pnpm typecheck` checks these files too.
     ...(isShort ? [] : [types]),
   ];

@@ -6,6 +6,9 @@ import { Reservations } from '../packages/testing/src/process/ports.ts';
 import { bundleProgram } from './bundle.ts';
 import { Program, stillRunning } from './program.ts';
 
+// These tests start programs and servers.
+vi.setConfig({ testTimeout: 60_000 });
+
 const file = await bundleProgram('packages/testing/scripts/sentinels.ts');
 const host = '127.0.0.1';
 

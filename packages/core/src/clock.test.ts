@@ -2,7 +2,10 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { closedAddress } from '@switchmaster/test-support/closed-port';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+
+// Each test compiles sources in a child process.
+vi.setConfig({ testTimeout: 60_000 });
 
 /** Runs a program in a child process and returns its output. */
 async function run(source: string): Promise<string> {
