@@ -154,8 +154,10 @@ it.runIf(isLinux).each([
     date() { echo $now; }
     sleep() { [ $now = 0 ] || exit 0; now=${seconds}; ${operator}; }`;
   const output = await sh(`${fakes}\n${script('redis').replaceAll('/data', '.').replace('exec ', 'echo ')}`);
-  expect(output.trim().split('\n').at(-1)).toMatch(row.last);
-  for (const wait of output.match(/Waiting.*/g) ?? []) expect(wait).toContain('touch ./start-now');
+  const last = output.trim().split('\n').at(-1);
+  expect(last).toMatch(row.last);
+  // The script either starts the server, or says how to end the wait.
+  expect(last).toMatch(/^redis-server |touch \.\/start-now$/);
 });
 
 it('all Helm values that remove the sync delay also enable the append-only file', async () => {

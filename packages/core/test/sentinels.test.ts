@@ -552,3 +552,14 @@ describe('when all sentinels are down', () => {
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.replica));
   });
 });
+
+it('a sentinel that rejects HELLO reports a failover by its events, and stays connected', async () => {
+  await using fakes = await startFakes({ sentinels: 1, sentinel: { protocol: 2 } });
+  await using resolver = fastResolver({ sentinels: fakes.addresses, refreshIntervalMs: 600_000 });
+  await resolver.master(within(20_000));
+  const { events } = new Recorder(resolver);
+  fakes.replica.promote();
+  fakes.announce(fakes.replica);
+  await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(fakes.replica)));
+  expect(events.sentinel).toEqual([]);
+});

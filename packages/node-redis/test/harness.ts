@@ -18,6 +18,22 @@ export const libraries: [name: string, library: Library][] = [
   ['node-redis 5', redis5],
 ];
 
+/** As in versions 5.0 to 5.8. */
+export function withoutPause(library: typeof redis5): Library {
+  return {
+    ...library,
+    createClient: (options: never) => {
+      const client = library.createClient(options);
+      const { _self: self } = client as unknown as { readonly _self: object };
+      Object.assign(self, {
+        _pause: undefined,
+        _unpause: undefined,
+      });
+      return client;
+    },
+  };
+}
+
 interface Chain {
   addCommand(args: readonly string[]): unknown;
   exec(): Promise<readonly unknown[]>;

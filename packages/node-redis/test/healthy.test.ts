@@ -1,7 +1,9 @@
 import { createResolver, type Resolver } from '@switchmaster/core';
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
+import * as redis5 from 'redis5';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { createTestClient, libraries } from './harness.ts';
+import { createTestClient, libraries, withoutPause } from './harness.ts';
 
 let cluster: Cluster;
 let master: ClusterNode;
@@ -57,4 +59,16 @@ describe.each(libraries)('%s: without a failover', (_, library) => {
     await master.command('CLIENT', 'UNPAUSE');
     expect(new Set(await replies)).toEqual(new Set(['OK']));
   });
+});
+
+test('without _pause(), a burst that fills the stream is sent completely', async () => {
+  expectWarnings(/has no `_pause`/);
+  const client = await createTestClient(withoutPause(redis5), resolver).connect();
+  onTestFinished(() => client.destroy());
+  await client.ping();
+  const value = 'x'.repeat(2000);
+  let replies = 0;
+  const count = (): number => replies++;
+  for (let i = 0; i < 2000; i++) client.set('key', value).then(count, () => {});
+  await eventually(() => expect(replies).toBe(2000));
 });

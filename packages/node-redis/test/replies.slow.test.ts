@@ -8,7 +8,7 @@ import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import { afterAll, beforeAll, describe, it, onTestFinished, vi } from 'vitest';
 import type { Library } from '../src/library.ts';
-import { createTestClient, report } from './harness.ts';
+import { createTestClient, report, withoutPause } from './harness.ts';
 
 const drops = 200;
 const libraries: [name: string, library: Library][] = [
@@ -16,22 +16,6 @@ const libraries: [name: string, library: Library][] = [
   ['node-redis 5', redis5],
   ['node-redis 5 without _pause()', withoutPause(redis5)],
 ];
-
-/** As in versions 5.0 to 5.8. */
-function withoutPause(library: typeof redis5): Library {
-  return {
-    ...library,
-    createClient: (options: never) => {
-      const client = library.createClient(options);
-      const { _self: self } = client as unknown as { readonly _self: object };
-      Object.assign(self, {
-        _pause: undefined,
-        _unpause: undefined,
-      });
-      return client;
-    },
-  };
-}
 
 let cluster: Cluster;
 let master: ClusterNode;

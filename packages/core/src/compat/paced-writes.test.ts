@@ -92,6 +92,18 @@ describe('sends', () => {
     connection.socket.destroy();
   });
 
+  it('a command after the rest of a partly sent pipeline', () => {
+    const connection = new FakeConnection();
+    const last = encodePipeline([['GET', 'last']]);
+    connection.writes.hold();
+    connection.socket.write(all);
+    connection.socket.write(last);
+    connection.writes.release();
+    connection.socket.end();
+    expect(connection.text.indexOf(last)).toBe(all.length);
+    connection.socket.destroy();
+  });
+
   it('everything before the socket ends', () => {
     const connection = new FakeConnection();
     connection.socket.write(all);

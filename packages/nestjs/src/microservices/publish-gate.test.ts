@@ -72,3 +72,10 @@ test.each([
   await vi.waitUntil(() => sent.includes('later'), 10_000);
   expect(sent).toEqual(expected);
 });
+
+test('delays no message while no subscriber is known, even if the client is reconnecting', () => {
+  const client = Object.assign(new EventEmitter(), { status: 'reconnecting', call: async () => [] });
+  const send = vi.fn<() => void>();
+  new PublishGate(client).publish('channel', Promise.resolve(0), send, () => {});
+  expect(send).toHaveBeenCalledOnce();
+});
