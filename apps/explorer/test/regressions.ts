@@ -97,6 +97,12 @@ export const regressions: readonly Scenario[] = [
     noAcks: true,
     timeoutMs: 80,
   }),
+  // The refusal of a write is lost, and the transaction behind it runs before the resend.
+  scenario('ioredis', 'WATCH log,RPUSH log #,MULTI,RPUSH log #,EXEC', 'noReplicas dropInHold', {
+    inFlight: 'resend',
+    split: 'middle',
+    warned: true,
+  }),
   // A busy server refuses to restore the connection.
   scenario('ioredis', 'SELECT 1', 'sudden busy'),
   scenario('stream', 'CLIENT SETNAME me', 'sudden busy'),

@@ -5,6 +5,7 @@ import { refusedReadyCheck } from './exemptions/failures.ts';
 import {
   errorInResentExec,
   overtakenAuth,
+  overtakenResend,
   overtakenWatch,
   selectInHandshake,
   undonePromotion,
@@ -66,7 +67,7 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
     return [answer === call.result ? skipped : [failing], ...firstAttempt, ...discarded];
   if (answer.reply === hidden) return [unseen];
   const seen = [{ command, call }];
-  if (overtakenWatch(outcome, call)) return [seen, []];
+  if (overtakenWatch(outcome, call) || overtakenResend(outcome, call)) return [seen, []];
   if (errorInResentExec(outcome, call) || overtakenAuth(outcome, call)) return [seen, unseen];
   return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
 }

@@ -1,7 +1,7 @@
 import { errorOf, isList, type Value } from '../resp.ts';
 import { queuedBefore, type Call } from '../transcript.ts';
 import { tagsIn } from '../world/facts.ts';
-import { afterResolverClosed, undonePromotion } from './exemptions/results.ts';
+import { afterResolverClosed, overtakenResend, undonePromotion } from './exemptions/results.ts';
 import { ownErrorOf, type Outcome } from './outcome.ts';
 
 /** Reduces replies and data to the part that must be the same as on the reference server. */
@@ -27,7 +27,7 @@ export class Shapes {
         : [],
     );
     const unchecked = outcome.calls.flatMap((call) =>
-      afterResolverClosed(outcome, call) ? (call.command.tag ?? []) : [],
+      afterResolverClosed(outcome, call) || overtakenResend(outcome, call) ? (call.command.tag ?? []) : [],
     );
     this.#uncertainTags = [
       ...lost,

@@ -45,6 +45,13 @@ export const overtakenWatch: Exemption = (outcome, call) => {
   return call.command.name === 'WATCH' && outcome.wasInFlight(call) && outcome.after(call).some(hasFailed);
 };
 
+export const overtakenResend: Exemption = (outcome, call) => {
+  const positionOf = ({ command }: Call): number => outcome.ran.indexOf(command.tag ?? '');
+  const ranFirst = (later: Call): boolean =>
+    outcome.mayBeInDoubt(later) && positionOf(later) >= 0 && positionOf(later) < positionOf(call);
+  return outcome.mayBeResent(call) && outcome.wasRefused(call) && outcome.after(call).some(ranFirst);
+};
+
 export const errorInResentExec: Exemption = (outcome, call) => {
   const reply = call.answer?.reply;
   return isList(reply) && reply.some((one) => errorOf(one)) && outcome.mayBeResent(call);
