@@ -81,7 +81,7 @@ export interface ResolverOptions extends Omit<SentinelSetOptions, 'sentinels'> {
   /** How often the master's role is checked, in milliseconds, with 20% jitter. Default 1000. */
   readonly roleIntervalMs?: number | undefined;
   /**
-   * How long startup waits for the other sentinels after the first has replied, in milliseconds. Default 300.
+   * How long startup waits for the other sentinels to connect after the first has replied, in milliseconds. Default 300.
    *
    * Any of them may be leading a failover. Startup does not wait for one that refuses the connection, or that the others
    * report as unresponsive.

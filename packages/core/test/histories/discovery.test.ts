@@ -10,6 +10,7 @@ import {
   isReplicaOf,
   isDown,
   cases,
+  type History,
 } from './history.ts';
 
 cases('discovery', [
@@ -48,6 +49,15 @@ cases('discovery', [
     ],
     actions: ['500 start A'],
   },
+  ...Object.entries({ report: reports('s1', A), timeout: lost('s1') }).map(([what, observation]) => ({
+    title: `waits longer for the ${what} of a sentinel that has connected by then`,
+    history: [
+      [0, ...threeSentinels.map(connecting), connected('s3'), reports('s3', A)],
+      [280, connected('s1'), isMaster(A)],
+      [350, observation],
+    ] satisfies History,
+    actions: ['350 start A'],
+  })),
   {
     title: 'does not wait for a sentinel that the others report as unresponsive',
     history: [

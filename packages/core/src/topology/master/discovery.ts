@@ -20,7 +20,11 @@ const pollReplicasAfterMs = 50;
 /** Whether enough is known to adopt the first master. */
 export function mayDiscover(topology: Topology, now: number): boolean {
   if (now < earliestMoveAt(topology)) return false;
-  if (now >= discoveryDueAt(topology)) return true;
+  // The timeout is for sentinels that may be unreachable. A connected one reports within a round trip, or times out.
+  if (now >= discoveryDueAt(topology))
+    return ![...topology.sentinels.values()].some(
+      (view) => view.state === 'connected' && isAwaited(topology, view),
+    );
   if (topology.settings.onMinority === 'hold' && !mayDecide(topology.sentinels)) return false;
   if ([...topology.sentinels.values()].some((view) => isAwaited(topology, view))) return false;
   return watchedReplicas(topology, now).every(
