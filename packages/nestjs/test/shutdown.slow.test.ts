@@ -1,4 +1,6 @@
 import type { Resolver } from '@switchmaster/core';
+import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { Program } from '@switchmaster/test-support/program';
 import {
   eventually,
   expectNoLeaks,
@@ -14,6 +16,7 @@ import { moduleOf, start } from './applications.ts';
 import { libraries, pool, type Library } from './libraries.ts';
 
 const shutdownTimeoutMs = 500;
+const carelessApp = await bundleProgram('packages/nestjs/test/programs/unhandled-commands.ts');
 
 const before = snapshotHandles();
 let cluster: Cluster;
@@ -98,6 +101,27 @@ test('a shutdown hook that waits for Redis does not block shutdown during an out
   await Promise.all([...small.nodes, ...sentinels].map((member) => small.kill(member)));
   await eventually(() => expect(app.get<Redis>(getRedisToken()).status).not.toBe('ready'));
   await app.close();
+});
+
+test.each([
+  ['killed', 'kill'],
+  ['frozen', 'freeze'],
+] as const)('commands that nothing handles do not end a shutdown while Redis is %s', async (_, fault) => {
+  await using small = await startCluster({ replicas: 0, sentinels: 1 });
+  const program = new Program(carelessApp, [`127.0.0.1:${small.sentinels[0]?.port}`]);
+  await program.whileRunning(eventually(() => program.stdout.includes('started'), { timeoutMs: 30_000 }));
+  for (const member of [...small.nodes, ...small.sentinels]) await small[fault](member);
+  program.child.stdin?.end();
+  expect([await program.end(), program.stderr]).toEqual([0, '']);
+  expect(program.stdout.trim().split('\n')).toEqual([
+    'started',
+    ...[...libraries, pool].flatMap(({ name }) => [
+      `${name}: awaited commands are rejected, rejected`,
+      'unhandled: unrelated',
+      `${name}: closed, and logged true`,
+    ]),
+    'unhandled: Connection is closed.',
+  ]);
 });
 
 test('an open request outlasts a failover, unless `shutdownTimeoutMs` is set', async () => {

@@ -8,6 +8,7 @@ import type { RateLimitedLogger } from './rate-limited-logger.ts';
 import { logEvents } from './log-events.ts';
 import { untilMaster } from './shutdown.ts';
 import { messageOf, untilReady } from './startup.ts';
+import { isClosedError } from './unhandled-rejections.ts';
 
 /**
  * Creates the resolver and chooses the client drivers of a connection. In tests, `replaceRedis()` supplies
@@ -108,6 +109,13 @@ export class Connection implements ClientSource {
     if (!this.#resolver) return;
     const { shutdownTimeoutMs } = this.#options;
     await untilMaster(this.#resolver, shutdownTimeoutMs, this.#deps.awaitsFailover).catch(() => this.close());
+  }
+
+  /** Logs an unhandled rejection if closing this connection can have caused it. Returns whether it did. */
+  handleRejection(reason: unknown): boolean {
+    if (!this.#closing || !isClosedError(reason)) return false;
+    this.#deps.log.limited('warn', 'unhandled', `A command failed during shutdown: ${reason.message}`);
+    return true;
   }
 
   async #close(): Promise<void> {
