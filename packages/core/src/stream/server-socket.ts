@@ -153,8 +153,9 @@ export class ServerSocket implements ConnectionOwner {
     socket.on('data', (bytes: Buffer) => this.#receive(bytes)).resume();
     socket.on('drain', () => this.#report({ type: 'wake' }));
     this.#report({ type: 'connected', connection, peer, credentials });
-    if (socket.closed) this.#closed(socket);
-    else socket.on('close', () => this.#closed(socket));
+    if (socket.closed) return this.#closed(socket);
+    // `close` comes only after further callbacks, whose commands would count as sent although the socket drops them.
+    for (const event of ['end', 'error', 'close']) socket.on(event, () => this.#closed(socket));
   }
 
   #receive(bytes: Buffer): void {
@@ -174,7 +175,7 @@ export class ServerSocket implements ConnectionOwner {
   }
 
   #closed({ errored, readableEnded }: Socket): void {
-    if (this.#phase === 'closed') return;
+    if (this.#phase === 'closed' || this.#releaseProcess) return;
     // Commands may be waiting for a promotion, and the resolver does not keep the process alive.
     this.#releaseProcess = keepProcessAlive();
     this.#report({

@@ -7,6 +7,7 @@ import { now } from '../../src/clock.ts';
 import { createFailoverStream, type Follower, type Resolver } from '../../src/index.ts';
 import { scheduleHold } from '../../src/event-loop/due-holds.ts';
 import { fullPoll, polledThrough, recentMs } from '../../src/event-loop/poll-clock.ts';
+import type { AdapterStreamOptions } from '../../src/stream/options.ts';
 import { markAddress } from '../../src/wire/socket-address.ts';
 import { untilClockIsQuiet } from '../quiet-clock.ts';
 import { assertNoLeaks } from '../support.ts';
@@ -17,7 +18,7 @@ beforeAll(untilClockIsQuiet);
 const iteration = (): Promise<void> => new Promise(setImmediate);
 
 /** A stream on a socket in memory, with a resolver that only has a master. */
-async function setUp() {
+async function setUp(options: AdapterStreamOptions = {}) {
   const master = { host: 'master', port: 6379 };
   const written: string[] = [];
   const followers: Follower[] = [];
@@ -35,7 +36,7 @@ async function setUp() {
     suspect: () => {},
     connect: vi.fn<Resolver['connect']>(() => Promise.resolve(markAddress(socket as never, master))),
   };
-  const stream = createFailoverStream(resolver as unknown as Resolver);
+  const stream = createFailoverStream(resolver as unknown as Resolver, options);
   onTestFinished(() => void stream.destroy());
   await once(stream, 'connect');
   await iteration();
@@ -84,4 +85,15 @@ test('the delay before a new connection leaves no timer behind', async () => {
   await eventually(() => expect(written.join('')).toContain('SET a 1'));
   socket.emit('data', Buffer.from("-READONLY You can't write against a read only replica.\r\n"));
   await eventually(() => expect(resolver.connect).toHaveBeenCalledTimes(2));
+});
+
+test.each(['end', 'error'])('nothing is sent between the socket events `%s` and `close`', async (event) => {
+  let sent = 0;
+  const { stream, socket } = await setUp({ onSent: (commands) => (sent += commands) });
+  stream.on('error', () => {});
+  socket.on('error', () => {}).emit(event, new Error('ECONNRESET'));
+  stream.write('INCR a\r\n');
+  await iteration();
+  await fullPoll();
+  expect(sent).toBe(0);
 });
