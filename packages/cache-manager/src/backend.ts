@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createResolver, isResolver, type Resolver, SwitchmasterError } from '@switchmaster/core';
-import { diagnose } from '@switchmaster/core/internal';
+import { clientLeases, diagnose } from '@switchmaster/core/internal';
 import type { Breaker } from './breaker/breaker.ts';
 import { ProtectedConnection } from './breaker/protected-connection.ts';
 import type { EntriesOptions } from './entries/common.ts';
@@ -15,8 +15,8 @@ import { connectionOf, type CacheClient, type Connection } from './redis/client.
 import { createDefaultClient } from './redis/default-client.ts';
 import { asStoreError } from './redis/server-errors.ts';
 
-/** How long an operation after `disconnect()` waits for its new client, in addition to its timeout. */
-const lateConnectMs = 2000;
+/** How long the first operations wait for a new client, in addition to their timeouts. */
+const connectMs = 2000;
 
 /** How long `getClient()` waits for the client to connect. */
 const getClientTimeoutMs = 5000;
@@ -76,6 +76,8 @@ export class Backend {
         source:
           userConnection ?? (canFollow ? this.#createClient(isLate) : Promise.reject(resolverClosedError())),
         resolver: canFollow ? this.resolver : undefined,
+        connectMs: isLate ? 0 : connectMs,
+        hasDiscoveryFailed: () => hasDiscoveryFailed(this.resolver ?? resolverOf(client)),
       },
       {
         state: (state) => {
@@ -88,8 +90,9 @@ export class Backend {
         closed: () => this.#release(),
       },
     );
+    // A late operation also waits if the first attempt fails.
     if (isLate && !client && canFollow) {
-      this.connection.queue.suspendTimeouts(lateConnectMs);
+      this.connection.queue.suspendTimeouts(connectMs);
       this.connection.queue.resumeTimeouts();
     }
     if (this.journal.size > 0) void this.connection.flush();
@@ -130,7 +133,7 @@ export class Backend {
     const { queue } = this.connection;
     await queue.connection;
     for (let waitedMs = 0; waitedMs < startupMs; waitedMs += startupPollMs) {
-      if (queue.hasConnected || hasDiscoveryFailed(this.resolver as Resolver)) return;
+      if (queue.hasConnected || hasDiscoveryFailed(this.resolver)) return;
       await sleep(startupPollMs);
     }
   }
@@ -156,10 +159,16 @@ export class Backend {
   }
 }
 
-function hasDiscoveryFailed(resolver: Resolver): boolean {
+function resolverOf(
+  client: (CacheClient & { readonly options?: object | undefined }) | undefined,
+): Resolver | undefined {
+  return client?.options && clientLeases.get(client.options)?.current;
+}
+
+function hasDiscoveryFailed(resolver: Resolver | undefined): boolean {
   const code = diagnose(resolver)?.code;
   // The resolver also reports these two codes while it waits for its first replies.
-  if (code === 'SENTINELS_UNREACHABLE')
+  if (resolver && code === 'SENTINELS_UNREACHABLE')
     return resolver.topology.sentinels.every(({ state }) => state === 'lost');
   return code !== undefined && code !== 'TIMED_OUT';
 }

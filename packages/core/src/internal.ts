@@ -1,5 +1,6 @@
 // `@switchmaster/core/internal`: for the other switchmaster packages only. It may change in any release.
 
+export { clientLeases } from './adapter/client-leases.ts';
 export { logRestrictions, preloadSettings } from './adapter/preload.ts';
 export { nextId } from './cross-copy.ts';
 export { debug } from './debug.ts';

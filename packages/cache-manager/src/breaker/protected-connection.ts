@@ -25,6 +25,9 @@ export interface ProtectedConnectionOptions {
   readonly readTimeoutMs: number;
   readonly writeTimeoutMs: number;
   readonly clearTimeoutMs: number;
+  /** How long operations wait for the first connection, in addition to their timeouts. */
+  readonly connectMs: number;
+  readonly hasDiscoveryFailed: () => boolean;
 }
 
 export interface ProtectedConnectionListener {
@@ -53,6 +56,7 @@ export class ProtectedConnection {
   readonly #unfollow: (() => void) | undefined;
   #breaker: Breaker = closed;
   #attempt = 0;
+  #connectingMs = 0;
   #recovery: Promise<void> | undefined;
   #pending = new PendingOperations();
   #isFlushing = false;
@@ -72,7 +76,7 @@ export class ProtectedConnection {
       late: () => this.#dispatch('late'),
     });
     // Operations wait behind the application's messages on the same client, whose resolver the store may not know.
-    this.queue.suspendTimeoutsWhile(() => remainingPublishDelayMs() > 0);
+    this.queue.suspendTimeoutsWhile((tickMs) => remainingPublishDelayMs() > 0 || this.#isConnecting(tickMs));
     this.#replayer = new Replayer({
       ...options,
       queue: this.queue,
@@ -239,6 +243,12 @@ export class ProtectedConnection {
 
   get #isWritable(): boolean {
     return this.isAvailable && !this.queue.areWritesHeld;
+  }
+
+  /** Counts only the time in which operations wait, because a new process may stall or be frozen before its first one. */
+  #isConnecting(tickMs: number): boolean {
+    const { hasDiscoveryFailed, connectMs } = this.#options;
+    return this.queue.isStarting && !hasDiscoveryFailed() && (this.#connectingMs += tickMs) <= connectMs;
   }
 
   /** Makes one attempt, without the breaker's retry delay. */

@@ -2,6 +2,7 @@
 export interface ConnectionListener {
   ready(): void;
   lost(): void;
+  error(): void;
 }
 
 interface Emitter<Event extends string> {
@@ -25,8 +26,8 @@ export function listen<Event extends string>(
     listenersByClient.set(client, listeners);
     attach(client, lostEvents, listeners);
   }
-  // Wrapped, so that subscribing the same listener twice creates two subscriptions.
-  const member: ConnectionListener = { ready: () => listener.ready(), lost: () => listener.lost() };
+  // Copied, so that subscribing the same listener twice creates two subscriptions.
+  const member: ConnectionListener = { ...listener };
   listeners.add(member);
   if (listeners.size >= leakThreshold && !reportedClients.has(client)) {
     reportedClients.add(client);
@@ -41,14 +42,11 @@ function attach<Event extends string>(
   lostEvents: readonly Event[],
   listeners: ReadonlySet<ConnectionListener>,
 ): void {
-  client.on('ready', () => {
-    for (const listener of [...listeners]) listener.ready();
-  });
-  for (const event of lostEvents) {
-    client.on(event, () => {
-      for (const listener of [...listeners]) listener.lost();
-    });
-  }
-  // An `error` event without a listener would crash the process.
-  client.on('error', () => {});
+  const notify = (method: keyof ConnectionListener) => (): void => {
+    for (const listener of [...listeners]) listener[method]();
+  };
+  client.on('ready', notify('ready'));
+  for (const event of lostEvents) client.on(event, notify('lost'));
+  // An `error` event without a listener would also crash the process.
+  client.on('error', notify('error'));
 }

@@ -78,7 +78,10 @@ function ioredisConnection(client: IoredisClient): Connection {
     open() {
       if (client.status === 'wait') client.connect().catch(() => {});
     },
-    listen: (listener) => listen(client, ['close', 'end'], listener),
+    listen(listener) {
+      if (client.status === 'reconnecting' || client.status === 'end') listener.error();
+      return listen(client, ['close', 'end'], listener);
+    },
     unref: () => void client.on('ready', () => (client as { stream?: Unref }).stream?.unref?.()),
     destroy: () => client.disconnect(),
   };

@@ -12,7 +12,7 @@ export class ConnectionState {
   readonly #listener: ConnectionStateListener;
   readonly #waiters: (() => void)[] = [];
   #connection: Connection | undefined;
-  #phase: 'starting' | 'ready' | 'lost' = 'starting';
+  #phase: 'starting' | 'failing' | 'ready' | 'lost' = 'starting';
   #unlisten: () => void = () => {};
   #isClosed = false;
 
@@ -26,7 +26,12 @@ export class ConnectionState {
   }
 
   get hasConnected(): boolean {
-    return this.#phase !== 'starting';
+    return this.#phase === 'ready' || this.#phase === 'lost';
+  }
+
+  /** Whether the first connection attempt has neither succeeded nor failed. */
+  get isStarting(): boolean {
+    return this.#phase === 'starting';
   }
 
   get isClosed(): boolean {
@@ -40,6 +45,7 @@ export class ConnectionState {
       ready: () => this.#becameReady(),
       // node-redis emits `reconnecting` for a planned move too, but stays ready.
       lost: () => this.lost(connection.isReady ? 'moved' : 'disconnected'),
+      error: () => this.failed(),
     });
     if (connection.isReady) this.#becameReady();
     else connection.open();
@@ -55,6 +61,10 @@ export class ConnectionState {
     if (this.#phase !== 'ready') return;
     this.#phase = 'lost';
     this.#listener.lost(cause);
+  }
+
+  failed(): void {
+    if (this.isStarting) this.#phase = 'failing';
   }
 
   close(): void {

@@ -66,12 +66,17 @@ export class RequestQueue {
       },
     });
     this.connection = Promise.resolve(source);
-    if ('then' in source) source.then((connection) => this.#state.attach(connection)).catch(() => {});
+    if ('then' in source)
+      source.then((connection) => this.#state.attach(connection)).catch(() => this.#state.failed());
     else this.#state.attach(source);
   }
 
   get hasConnected(): boolean {
     return this.#state.hasConnected;
+  }
+
+  get isStarting(): boolean {
+    return this.#state.isStarting;
   }
 
   get areWritesHeld(): boolean {
@@ -124,7 +129,7 @@ export class RequestQueue {
   }
 
   /** From now on, timeouts do not count the time in which `condition` holds. */
-  suspendTimeoutsWhile(condition: () => boolean): void {
+  suspendTimeoutsWhile(condition: (tickMs: number) => boolean): void {
     this.#clock.isStopped = condition;
   }
 
