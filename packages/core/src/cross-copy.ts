@@ -4,6 +4,7 @@
  */
 
 import type { ConnectionOptions } from 'node:tls';
+import type { NodeAddress } from './address.ts';
 
 /** Brands identify objects across copies, where `instanceof` fails. */
 export const errorBrand: unique symbol = Symbol.for('switchmaster.error');
@@ -25,6 +26,8 @@ export const safeUntilBrand: unique symbol = Symbol.for('switchmaster.safe-until
 export const allowsReadsBrand: unique symbol = Symbol.for('switchmaster.allows-reads');
 /** The resolver method that returns until when replicas must confirm each write. Older copies lack it. */
 export const confirmUntilBrand: unique symbol = Symbol.for('switchmaster.confirm-until');
+/** The resolver method that returns until when the writes of a master are known to be replicated. Older copies lack it. */
+export const confirmedThroughBrand: unique symbol = Symbol.for('switchmaster.confirmed-through');
 /** The method of a sentinel set that returns its {@link NodeDefaults}. Older copies lack it. */
 export const nodeDefaultsBrand: unique symbol = Symbol.for('switchmaster.node-defaults');
 // `topology/` imports nothing from here, so the brands of the `switch` event are in `topology/loss/lossless.ts`.
@@ -71,6 +74,16 @@ export function confirmUntilOf(resolver: object & { [confirmUntilBrand]?: () => 
   if (confirmUntil !== undefined) return confirmUntil;
   warnIfOlder(resolver, resolverBrand, 'resolver', 'replicas do not confirm writes in a planned failover');
   return -Infinity;
+}
+
+export function confirmedThroughOf(
+  resolver: object & { [confirmedThroughBrand]?: (node: NodeAddress) => number },
+  node: NodeAddress,
+): number {
+  const confirmedThrough = resolver[confirmedThroughBrand]?.(node);
+  if (confirmedThrough !== undefined) return confirmedThrough;
+  warnIfOlder(resolver, resolverBrand, 'resolver', 'replicas do not confirm writes in a planned failover');
+  return Infinity;
 }
 
 export function allowsReads(resolver: object & { [allowsReadsBrand]?: () => boolean }): boolean {

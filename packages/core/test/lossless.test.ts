@@ -36,6 +36,29 @@ it.each([
   expect(isReplicated || Number(bytes) > 0).toBe(true);
 });
 
+it('confirmWrite() does not confirm a write after the first event that the promoted replica lacks', async () => {
+  await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
+  const old = await cluster.settled();
+  await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+  await resolver.master();
+  using writer = await old.client();
+  await cluster.nodes[1]?.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+  const confirmed = new Promise<boolean>((resolve) => {
+    const write = async (): Promise<boolean> => {
+      await writer.command('SET', 'key', 'value');
+      return await confirmWrite(resolver, old);
+    };
+    const ignore = (): void => {};
+    const prepare = (): void => (unfollow(), resolve(write()));
+    const unfollow = resolver.follow({ hold: ignore, move: ignore, release: ignore, prepare });
+  });
+
+  await cluster.failover();
+
+  expect(await confirmed).toBe(false);
+  expect(await (await cluster.masterAfter(old)).command('EXISTS', 'key')).toBe(0);
+});
+
 it('a snapshot and hello messages on the old master are no loss', async () => {
   await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
   const old = await cluster.settled();

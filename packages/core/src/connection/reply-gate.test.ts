@@ -1,11 +1,12 @@
 import { expect, test, vi } from 'vitest';
 import { now } from '../clock.ts';
-import { safeUntilBrand } from '../cross-copy.ts';
+import { confirmedThroughBrand, confirmUntilBrand, safeUntilBrand } from '../cross-copy.ts';
 import { scheduleHold } from '../event-loop/due-holds.ts';
 import { expectPromotion } from '../event-loop/event-loop-lag.ts';
 import { fullPoll, polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
-import { confirmWrite, knownThrough, ReplyGate } from './reply-gate.ts';
+import { knownThrough, ReplyGate } from './reply-gate.ts';
+import { confirmWrite, ResultGate } from './result-gate.ts';
 
 const master = { host: 'master', port: 6379 };
 
@@ -13,6 +14,8 @@ function createResolver() {
   const listeners = new Set<() => void>();
   const fake = {
     safeUntil: Infinity,
+    confirmUntil: -Infinity,
+    confirmedThrough: -Infinity,
     topology: { master, phase: 'following' },
     listeners,
     on(event: string, listener: () => void) {
@@ -20,13 +23,15 @@ function createResolver() {
       return () => listeners.delete(listener);
     },
     [safeUntilBrand]: (): number => fake.safeUntil,
+    [confirmUntilBrand]: (): number => fake.confirmUntil,
+    [confirmedThroughBrand]: (): number => fake.confirmedThrough,
   };
   return fake as typeof fake & Resolver;
 }
 
 test('a reply passes if it was read before the earliest promotion, and stays passed', async () => {
   const resolver = createResolver();
-  const gate = new ReplyGate(resolver, () => {});
+  const gate = new ReplyGate(resolver, master, () => {});
   await fullPoll();
   const at = polledThrough();
   resolver.safeUntil = at;
@@ -43,14 +48,14 @@ test.each([
   async (ms, passes, retries) => {
     const onProgress = vi.fn<() => void>();
     await fullPoll();
-    expect(new ReplyGate(createResolver(), onProgress).passes(knownThrough() + ms)).toBe(passes);
+    expect(new ReplyGate(createResolver(), master, onProgress).passes(knownThrough() + ms)).toBe(passes);
     await fullPoll();
     expect(onProgress).toHaveBeenCalledTimes(retries);
   },
 );
 
 test('no further reply passes after the master has been replaced', async () => {
-  const gate = new ReplyGate(createResolver(), () => {});
+  const gate = new ReplyGate(createResolver(), master, () => {});
   await fullPoll();
   const at = polledThrough();
   gate.passes(at);
@@ -62,7 +67,7 @@ test('a hold that is due begins before a reply is checked', async () => {
   const resolver = createResolver();
   await fullPoll();
   scheduleHold(() => (resolver.safeUntil = -Infinity), now());
-  expect(new ReplyGate(resolver, () => {}).passes(polledThrough())).toBe(false);
+  expect(new ReplyGate(resolver, master, () => {}).passes(polledThrough())).toBe(false);
 });
 
 test('a poll vouches for 10 ms during a failover', () => {
@@ -82,4 +87,49 @@ test.each([
   Object.assign(resolver, { topology, safeUntil: Infinity });
   for (const listener of resolver.listeners) listener();
   expect([await confirmed, resolver.listeners.size]).toEqual([isConfirmed, 0]);
+});
+
+test.each([
+  ['the replicas have it', { confirmedThrough: Infinity }, true],
+  ['the failover is aborted', { confirmUntil: -Infinity }, true],
+  ['the next master has it', { topology: {}, confirmUntil: -Infinity, confirmedThrough: Infinity }, true],
+  ['the next master may lack it', { topology: {}, confirmUntil: -Infinity }, false],
+])('after the first event, confirmWrite() waits until %s', async (_, change, isConfirmed) => {
+  const resolver = createResolver();
+  resolver.confirmUntil = now() + 60_000;
+  const onResult = vi.fn<(isConfirmed: boolean) => void>();
+  void confirmWrite(resolver, master).then(onResult);
+  await fullPoll();
+  await fullPoll();
+  expect(onResult).not.toHaveBeenCalled();
+  Object.assign(resolver, change);
+  await expect.poll(() => onResult.mock.calls).toEqual([[isConfirmed]]);
+});
+
+test('a confirmation that has timed out ends only after the events are read', async () => {
+  const resolver = createResolver();
+  const gate = new ReplyGate(resolver, master, () => {});
+  await fullPoll();
+  const at = polledThrough();
+  resolver.confirmUntil = Infinity;
+  expect(gate.passes(at)).toBe(false);
+  resolver.confirmUntil = at;
+  expect(gate.passes(at)).toBe(false);
+  await fullPoll();
+  expect(gate.passes(at)).toBe(true);
+});
+
+test('each result is decided once if its check starts a hold', async () => {
+  const resolver = createResolver();
+  const gate = new ResultGate(resolver, master, () => false);
+  const decided: number[] = [];
+  const emitTopology = (): void => resolver.listeners.forEach((listener) => listener());
+  resolver.safeUntil = -Infinity;
+  for (const id of [1, 2]) gate.check(() => decided.push(id));
+  await fullPoll();
+  await fullPoll();
+  resolver.safeUntil = Infinity;
+  scheduleHold(emitTopology, now());
+  emitTopology();
+  expect(decided).toEqual([1, 2]);
 });

@@ -1,9 +1,9 @@
-import { sameAddress, type NodeAddress } from '../address.ts';
-import { keepProcessAlive, now } from '../clock.ts';
-import { safeUntilOf } from '../cross-copy.ts';
+import type { NodeAddress } from '../address.ts';
+import { after, now } from '../clock.ts';
+import { confirmedThroughOf, confirmUntilOf, safeUntilOf } from '../cross-copy.ts';
 import { applyDueHolds } from '../event-loop/due-holds.ts';
 import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
-import { advancePollClock, fullPoll, keepPollClockRecent, polledThrough } from '../event-loop/poll-clock.ts';
+import { advancePollClock, keepPollClockRecent, polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import { ReplyCheck, type ReplyCheckFacts } from './reply-check.ts';
 
@@ -23,24 +23,48 @@ export function replyCheckFacts(resolver: Resolver): ReplyCheckFacts {
   return { knownThrough, checkReply: (readAt) => safeUntilOf(resolver, readAt) };
 }
 
+/** How often a reply that waits for the replicas is checked again. Polled offsets cause no event. */
+const recheckMs = 2;
+
 /**
- * Decides whether the reply to a write is safe to deliver, which means that the master ran the write before any replica
- * was promoted.
+ * Decides whether the reply to a write is safe to deliver: the master ran the write before any replica was promoted. From
+ * the first event of a failover, the offsets must also show the write on every replica that could be promoted.
  */
 export class ReplyGate {
+  readonly #resolver: Resolver;
+  readonly #master: NodeAddress;
   readonly #facts: ReplyCheckFacts;
   readonly #onProgress: () => void;
   readonly #check = new ReplyCheck();
+  /** When the resolver stopped asking for confirmation; `Infinity` while it does. `undefined` once that is certain. */
+  #confirmingUntil: number | undefined;
+  #isRecheckScheduled = false;
   #isClosed = false;
 
   /** `onProgress` is called when {@link passes} should be called again for a reply for which it returned `false`. */
-  constructor(resolver: Resolver, onProgress: () => void) {
+  constructor(resolver: Resolver, master: NodeAddress, onProgress: () => void) {
+    this.#resolver = resolver;
+    this.#master = master;
     this.#facts = replyCheckFacts(resolver);
     this.#onProgress = onProgress;
   }
 
-  /** Whether a reply that was read at `readAt` was sent before any promotion. */
+  /** Whether the next master will have a write whose reply was read at `readAt`. */
   passes(readAt: number): boolean {
+    if (!this.#isClosed) this.#updateConfirming();
+    if (!this.#precedesPromotion(readAt)) return false;
+    if (this.#confirmingUntil === undefined || readAt < confirmedThroughOf(this.#resolver, this.#master))
+      return true;
+    if (!this.#isClosed) this.#scheduleRecheck();
+    return false;
+  }
+
+  /** Call this when the master has been replaced. {@link passes} then returns `false` for all later replies. */
+  close(): void {
+    this.#isClosed = true;
+  }
+
+  #precedesPromotion(readAt: number): boolean {
     if (this.#check.hasPassed(readAt)) return true;
     if (this.#isClosed) return false;
     applyDueHolds();
@@ -50,39 +74,25 @@ export class ReplyGate {
     return verdict === 'safe';
   }
 
-  /** Call this when the master has been replaced. {@link passes} then returns `false` for all later replies. */
-  close(): void {
-    this.#isClosed = true;
+  #updateConfirming(): void {
+    const until = confirmUntilOf(this.#resolver);
+    if (until !== -Infinity && now() < until) this.#confirmingUntil = Infinity;
+    else if (this.#confirmingUntil !== undefined) {
+      this.#confirmingUntil = Math.min(this.#confirmingUntil, now());
+      // After a stall, the confirmation can time out before the events that extend it have been read.
+      if (polledThrough() >= this.#confirmingUntil) this.#confirmingUntil = undefined;
+    }
   }
-}
 
-/**
- * For clients that use {@link Resolver.follow}: call this when the reply to a write arrives from `address`, before you pass
- * it on. It resolves to `false` if that master may have been replaced before it ran the write. Treat the write like one
- * that was in flight at a crash then: resend it or reject it.
- *
- * @example
- * const reply = await client.set('key', 'value');
- * if (!(await confirmWrite(resolver, address))) throw new Error('The write may be lost.');
- */
-export async function confirmWrite(resolver: Resolver, address: NodeAddress): Promise<boolean> {
-  const readAt = now();
-  const gate = new ReplyGate(resolver, () => {});
-  for (let hasPolled = false; ; hasPolled = true) {
-    const { master, phase } = resolver.topology;
-    if (!master || !sameAddress(master, address) || phase === 'closed') return false;
-    if (gate.passes(readAt)) return true;
-    await (hasPolled ? nextTopology(resolver) : fullPoll());
-  }
-}
-
-function nextTopology(resolver: Resolver): Promise<void> {
-  const release = keepProcessAlive();
-  return new Promise((resolve) => {
-    const unsubscribe = resolver.on('topology', () => {
-      unsubscribe();
-      release();
-      resolve();
+  #scheduleRecheck(): void {
+    if (this.#confirmingUntil !== Infinity) return advancePollClock(this.#onProgress);
+    // A long hold ends with a `topology` event.
+    const isLongHold = confirmUntilOf(this.#resolver) === Infinity && !isPromotionExpected();
+    if (isLongHold || this.#isRecheckScheduled) return;
+    this.#isRecheckScheduled = true;
+    after(recheckMs, () => {
+      this.#isRecheckScheduled = false;
+      this.#onProgress();
     });
-  });
+  }
 }

@@ -4,7 +4,7 @@ import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
 import type { NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
 import { msSinceLastPoll } from '../event-loop/event-loop-lag.ts';
-import type { ResultGate } from './result-gate.ts';
+import type { ResultGate } from '../connection/result-gate.ts';
 
 export interface HandleOptions {
   readonly address: NodeAddress;

@@ -5,7 +5,7 @@ import { applyDueHolds } from '../event-loop/due-holds.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
 import { ClientHandle } from './client-handle.ts';
-import { ResultGate } from './result-gate.ts';
+import { ResultGate } from '../connection/result-gate.ts';
 import type { FactorySettings } from './types.ts';
 
 /** A handle whose client has been created. */
@@ -123,7 +123,7 @@ export class ClientManager<Client> {
       (created) => (handle.ready = { client: created }),
       (error: unknown) => this.#onCreateFailed(handle, error),
     );
-    const results = new ResultGate(resolver, isReplaced);
+    const results = new ResultGate(resolver, address, isReplaced);
     const handle: ClientHandle<Client> = new ClientHandle(client, {
       address,
       generation,

@@ -14,6 +14,7 @@ import { confirmUntil, isPromotionPending, finishWithinMs } from '../topology/ho
 import { readOnlyFirstMaster, readOnlyMaster } from '../topology/holds/few-replicas.ts';
 import type { FollowerCall } from '../topology/state/follower.ts';
 import { fitnessOf, type Fitness } from '../topology/replicas/replica-fitness.ts';
+import { confirmedThrough } from '../topology/loss/confirmation.ts';
 import { safeUntil } from '../topology/holds/safe-until.ts';
 import { isForeignNode, isNewInstance } from '../topology/identity/node-identity.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
@@ -133,6 +134,12 @@ export class MasterMonitor {
 
   confirmUntil(): number {
     return confirmUntil(this.#topology);
+  }
+
+  /** Returns {@link confirmedThrough}. The first call starts the polls that it needs. */
+  confirmedThrough(node: NodeAddress): number {
+    if (!this.#topology.confirmsByOffsets) this.observe({ type: 'confirms-by-offsets' });
+    return confirmedThrough(this.#topology, node);
   }
 
   /** Adds a subscriber, which receives the current master in a microtask. Returns a function that removes it. */

@@ -4,6 +4,7 @@ import { now } from '../clock.ts';
 import { createCloseController, linkSignals, Waiters } from '../waiters.ts';
 import {
   allowsReadsBrand,
+  confirmedThroughBrand,
   confirmUntilBrand,
   nodeOptionsBrand,
   hasBrand,
@@ -190,6 +191,10 @@ class MasterResolver implements Resolver {
 
   [confirmUntilBrand](): number {
     return this.#isClosed ? -Infinity : this.#monitor.confirmUntil();
+  }
+
+  [confirmedThroughBrand](node: NodeAddress): number {
+    return this.#monitor.confirmedThrough(node);
   }
 
   [allowsReadsBrand](): boolean {

@@ -1,6 +1,8 @@
 import { addressKey, sameAddress, type NodeAddress } from '../../address.ts';
 import type { NodeRole } from '../replies/node-role.ts';
 import { fitnessOf } from '../replicas/replica-fitness.ts';
+import { isConfirmingByOffsets } from '../holds/pending-promotion.ts';
+import { hasAllWritesOfDemotedMaster } from './loss.ts';
 import { isMaster } from '../state/selectors.ts';
 import type { Offsets } from '../replies/replication.ts';
 import type { Topology, Unreachable } from '../state/topology.ts';
@@ -32,7 +34,8 @@ export function recordOffset(
   if (role.kind !== 'master' || !isMaster(topology, address) || askedAt === undefined) return offsets;
   const id = role.history?.id ?? offsets.id;
   const known = id === (offsets.id ?? id) ? offsets : noOffsets;
-  const earlier = topology.hold ? known.samples : known.samples.slice(-maxSamplesBeforeHold);
+  const keepsAll = topology.hold !== undefined || isConfirmingByOffsets(topology);
+  const earlier = keepsAll ? known.samples : known.samples.slice(-maxSamplesBeforeHold);
   const last = earlier.at(-1);
   const { offset, changes } = role;
   // Pings and Sentinel's hello messages raise the offset too, but not the number of changes, which is read before it.
@@ -49,6 +52,7 @@ export function recordOffset(
  * and `undefined` if the user may not read offsets.
  */
 export function replicatedThrough(topology: Topology, to: NodeAddress): number | undefined {
+  if (hasAllWritesOfDemotedMaster(topology, to)) return Infinity;
   const roles = [topology.master, to].map((address) => address && topology.roles.get(addressKey(address)));
   if (roles.some((role) => role && role.kind !== 'unreachable' && role.detail)) return undefined;
   const reached = offsetReached(topology, to) ?? -Infinity;
@@ -58,8 +62,10 @@ export function replicatedThrough(topology: Topology, to: NodeAddress): number |
 }
 
 /** How far `to` got in the master's replication stream. */
-function offsetReached({ roles, offsets }: Topology, to: NodeAddress): number | undefined {
+function offsetReached(topology: Topology, to: NodeAddress): number | undefined {
+  const { roles, offsets } = topology;
   const role = roles.get(addressKey(to));
+  if (role?.kind === 'replica') return fitnessOf(topology, to, role) === 'fit' ? role.offset : undefined;
   if (role?.kind === 'master' && role.history && offsets.id !== undefined)
     return [role.before, role.history].find((history) => history?.id === offsets.id)?.offset;
   // `ROLE` shows no replication ID, and the offset of a promoted node includes its own writes.

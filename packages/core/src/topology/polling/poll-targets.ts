@@ -19,6 +19,8 @@ import {
 import type { PollRate } from './poll-interval.ts';
 import type { NodeInfo } from '../replies/queries.ts';
 import { replicasOf } from '../replicas/replicas.ts';
+import { isConfirmingByOffsets } from '../holds/pending-promotion.ts';
+import { possibleCandidates } from '../loss/confirmation.ts';
 import { replicasToCompare } from '../loss/restart.ts';
 import type { Failover, Topology } from '../state/topology.ts';
 
@@ -40,6 +42,8 @@ export function pollTargets(topology: Topology, now: number): PollTarget[] {
   // This precedes the candidate's rate, which is too slow for a move after a long hold.
   if (successor && topology.master && !isKnownOnlyToLeader(topology, successor))
     add(successor.address, 'fast');
+  if (isConfirmingByOffsets(topology))
+    for (const node of [topology.master, ...possibleCandidates(topology)]) add(node, 'fast');
   if (failover && now >= candidatePollDueAt(topology, failover))
     add(failover.candidate, needsFastPolling(topology, failover, now) ? 'fast' : 'medium');
   add(successor?.address, 'medium');

@@ -1,7 +1,8 @@
-import { ReplyGate } from '../connection/reply-gate.ts';
+import { sameAddress, type NodeAddress } from '../address.ts';
 import { keepProcessAlive, now } from '../clock.ts';
 import { Queue } from '../queue.ts';
-import type { Resolver } from '../resolver/resolver.ts';
+import type { Resolver } from '../resolver/types.ts';
+import { ReplyGate } from './reply-gate.ts';
 
 /*
  * An old master keeps acknowledging writes after a replica has been promoted, and those writes are lost. A factory's
@@ -16,7 +17,7 @@ interface PendingResult {
 }
 
 /**
- * Holds back results from one master, in order, until it is known whether they arrived before a replica was promoted.
+ * Holds back results from one master, in order, until it is known whether the next master will have their writes.
  */
 export class ResultGate {
   readonly #resolver: Resolver;
@@ -25,10 +26,10 @@ export class ResultGate {
   readonly #pending = new Queue<PendingResult>();
   #stopListening: (() => void) | undefined;
 
-  constructor(resolver: Resolver, isReplaced: () => boolean) {
+  constructor(resolver: Resolver, master: NodeAddress, isReplaced: () => boolean) {
     this.#resolver = resolver;
     this.#isReplaced = isReplaced;
-    this.#replies = new ReplyGate(resolver, () => this.#flush());
+    this.#replies = new ReplyGate(resolver, master, () => this.#flush());
   }
 
   /** Call this when a result arrives. `decide` gets `false` if the next master may lack the call's writes. */
@@ -48,6 +49,8 @@ export class ResultGate {
     if (isReplaced) this.#replies.close();
     for (let next = this.#pending.peek(); next; next = this.#pending.peek()) {
       const isSafe = this.#replies.passes(next.readAt);
+      // The check can start a hold, whose `topology` event has then decided this result.
+      if (this.#pending.peek() !== next) continue;
       if (!isSafe && !isReplaced) return this.#listen();
       this.#pending.shift();
       next.decide(isSafe);
@@ -65,4 +68,21 @@ export class ResultGate {
       releaseProcess();
     };
   }
+}
+
+/**
+ * For clients that use {@link Resolver.follow}: call this when the reply to a write arrives from `address`, before you pass
+ * it on. It resolves to `false` if that master may have been replaced before it ran the write. Treat the write like one
+ * that was in flight at a crash then: resend it or reject it.
+ *
+ * @example
+ * const reply = await client.set('key', 'value');
+ * if (!(await confirmWrite(resolver, address))) throw new Error('The write may be lost.');
+ */
+export function confirmWrite(resolver: Resolver, address: NodeAddress): Promise<boolean> {
+  const isReplaced = (): boolean => {
+    const { master, phase } = resolver.topology;
+    return !master || !sameAddress(master, address) || phase === 'closed';
+  };
+  return new Promise((resolve) => new ResultGate(resolver, address, isReplaced).check(resolve));
 }

@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { confirmedThrough } from '../../src/topology/loss/confirmation.ts';
+import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
+import {
+  A,
+  B,
+  C,
+  aborted,
+  isDown,
+  isReplicaOf,
+  letter,
+  listed,
+  publishes,
+  reports,
+  reportsHistory,
+  runHistory,
+  settled,
+  stage,
+  threeSentinels,
+  type History,
+  type ObservationAt,
+} from './history.ts';
+
+const confirms: ObservationAt = () => ({ type: 'confirms-by-offsets' });
+const begun: History = [
+  ...settled,
+  [10, ...threeSentinels.map((one) => reports(one, A, 1, { replicas: [listed(B), listed(C)] }))],
+  [100, publishes('s1', { kind: 'begun' })],
+];
+/** The master's offset is 10 times the time of the poll, from 101 to 110. */
+const polled: History = [
+  ...begun,
+  [100, confirms],
+  ...Array.from(
+    { length: 10 },
+    (_, index) => [101 + index, reportsHistory(A, 'a', 1010 + 10 * index)] as const,
+  ),
+];
+const promotion = [
+  stage('s1', 'selected', B),
+  stage('s1', 'waiting', B),
+  reportsHistory(B, 'b', 2000, { before: ['a', 1035] }),
+];
+
+test.each<[string, ObservationAt[], number]>([
+  ['the slower replica decides', [isReplicaOf(B, A, 1100), isReplicaOf(C, A, 1025)], 102],
+  ['a replica that has not replied proves nothing', [isReplicaOf(B, A, 1100)], -Infinity],
+  ['nor does an unreachable one', [isReplicaOf(B, A, 1100), isDown(C)], -Infinity],
+  ['nor does one without a link', [isReplicaOf(B, A, 1100), isReplicaOf(C, A, 1100, false)], -Infinity],
+  [
+    'after the selection, only the candidate counts',
+    [stage('s1', 'selected', B), isReplicaOf(B, A, 1100)],
+    110,
+  ],
+  ['after the move, the offset of the promotion decides', promotion, 103],
+])('confirmation by offsets: %s', (_, observations, through) => {
+  expect(confirmedThrough(runHistory([...polled, [120, ...observations]]).end, A)).toBe(through);
+});
+
+test('nothing is proven about the master before the last one', () => {
+  expect(confirmedThrough(runHistory([...polled, [120, ...promotion]]).end, C)).toBe(-Infinity);
+});
+
+test.each<[string, History, string]>([
+  ['only for a client that needs it', begun, ''],
+  ['from the first event', polled, 'ABC'],
+  ['until the failover ends', [...polled, [120, aborted('s1')]], ''],
+])('the offsets are polled %s', (_, history, nodes) => {
+  const fast = pollTargets(runHistory(history).end, 120).filter(({ rate }) => rate === 'fast');
+  expect(
+    fast
+      .map(({ address }) => letter(address))
+      .toSorted()
+      .join(''),
+  ).toBe(nodes);
+});
