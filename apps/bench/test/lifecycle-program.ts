@@ -84,4 +84,9 @@ for await (const key of createInterface({ input: process.stdin })) {
   }
   for (const [library, create] of Object.entries(factories)) void write(library, create, key);
 }
-await Promise.allSettled([...clients.values()].map(async (client) => await (await client).close()));
+await Promise.allSettled(
+  [...clients].map(async ([library, client]) => {
+    await (await client).close();
+    print(`closed ${library}: OK`);
+  }),
+);

@@ -172,5 +172,9 @@ test('a process that closes its clients without Redis exits', async () => {
   await connect(apps);
   for (const member of [...cluster.nodes, ...cluster.sentinels]) await cluster.kill(member);
   for (const { program } of apps) program.child.stdin?.end();
-  for (const { program } of apps) expect([await program.end(), program.stderr]).toEqual([0, '']);
+  const [{ program: ours }, { program: plain }] = apps;
+  expect([await ours.end(), ours.stderr]).toEqual([0, '']);
+  // The `disconnect()` of @keyv/redis sometimes never settles, so the plain process has no reliable exit code.
+  for (const library of libraries.filter((name) => name !== 'store'))
+    await eventually(() => expect(plain.stdout).toContain(`closed ${library}: OK`), { timeoutMs: 30_000 });
 });

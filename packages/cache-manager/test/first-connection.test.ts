@@ -11,8 +11,8 @@ import { closedAddress, closedPort } from '@switchmaster/test-support/closed-por
 import { eventually } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { useFakeClock, useRealClock } from '../test/fake-clock.ts';
-import { SwitchmasterStore } from './store.ts';
+import { useFakeClock, useRealClock } from './fake-clock.ts';
+import { SwitchmasterStore } from '../src/store.ts';
 
 beforeEach(() => {
   vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
