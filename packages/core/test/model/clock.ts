@@ -4,7 +4,7 @@ interface Timer {
   readonly at: number;
   /** Timers for the same moment run in the order in which they were set. */
   readonly order: number;
-  run: (() => void) | undefined;
+  readonly run: () => void;
 }
 
 /** A simulated clock that advances only when `advance()` is called. */
@@ -17,13 +17,16 @@ export class VirtualClock {
     return this.#now;
   }
 
-  /** Returns a function that cancels the timer. */
-  after(delayMs: number, run: () => void): () => void {
-    const timer: Timer = { at: this.#now + Math.max(0, delayMs), order: (this.#order += 1), run };
-    this.#timers.push(timer);
-    return () => {
-      timer.run = undefined;
-    };
+  get nextAt(): number {
+    return this.#timers.peek()?.at ?? Infinity;
+  }
+
+  at(time: number, run: () => void): void {
+    this.#timers.push({ at: Math.max(time, this.#now), order: (this.#order += 1), run });
+  }
+
+  after(delayMs: number, run: () => void): void {
+    this.at(this.#now + delayMs, run);
   }
 
   every(periodMs: number, run: () => void): void {
@@ -34,11 +37,14 @@ export class VirtualClock {
   }
 
   advance(byMs: number): void {
-    const until = this.#now + byMs;
+    this.advanceTo(this.#now + byMs);
+  }
+
+  advanceTo(until: number): void {
     for (let next = this.#timers.peek(); next && next.at <= until; next = this.#timers.peek()) {
       this.#timers.pop();
       this.#now = next.at;
-      next.run?.();
+      next.run();
     }
     this.#now = until;
   }

@@ -1,10 +1,9 @@
 import assert from 'node:assert';
 import { Random } from './random.ts';
-import { ClientProcess } from './client-process.ts';
 import { VirtualClock } from './clock.ts';
 import type { Failover } from './failover.ts';
-import { Network } from './network.ts';
-import { RedisNode } from './redis-node.ts';
+import { Network, type Geography } from './network.ts';
+import { RedisNode, type Promotion } from './redis-node.ts';
 import { masterName, Sentinel } from './sentinel.ts';
 import { Trace } from './trace.ts';
 import type { Timings } from './timings.ts';
@@ -18,8 +17,15 @@ export interface Setup {
   readonly sharesHosts?: boolean;
   /** `replica-priority` of B, C and D. */
   readonly priorities?: readonly number[];
-  /** By default, there are no writes. */
-  readonly writeEveryMs?: number;
+  /** Another application writes to every master at this interval. */
+  readonly writeEveryMs?: number | undefined;
+  /** How long a full synchronization takes. Default 50. */
+  readonly fullSyncMs?: number;
+  /** 0 if there has never been a failover. Default 1. */
+  readonly configEpoch?: number;
+  /** Whether the sentinels lack RESP3. */
+  readonly isResp2?: boolean;
+  readonly geography?: Geography;
 }
 
 /** A fault that waits for a step of a failover. */
@@ -31,7 +37,6 @@ export interface TriggeredFault {
 /** A simulated deployment: nodes A, B, …, of which A starts as the master, and sentinels s1, s2, …. */
 export class Deployment {
   readonly clock: VirtualClock = new VirtualClock();
-  readonly client: ClientProcess = new ClientProcess(this.clock);
   /** The servers whose address leads the client's new connections to the foreign deployment. */
   readonly misrouted: Set<string> = new Set<string>();
   readonly random: Random;
@@ -42,7 +47,12 @@ export class Deployment {
   readonly setup: Setup;
   readonly timings: Timings;
   readonly quorum = 2;
+  readonly promotions: Promotion[] = [];
+  /** Whether an operator or an outdated configuration file has changed a server's role or master. */
+  wasReconfigured = false;
+  socketCount = 0;
   observer: Record<'chosen' | 'promoted', (failover: Failover) => void> | undefined;
+  onPublish: ((channel: string) => void) | undefined;
   readonly #triggeredFaults: TriggeredFault[] = [];
   #faultsCleared = false;
 
@@ -50,17 +60,20 @@ export class Deployment {
     this.setup = setup;
     this.timings = timings;
     this.random = new Random(seed);
-    this.network = new Network(this.clock, this.random);
+    this.network = new Network(this.clock, this.random.fork(), setup.geography);
     this.trace = withTrace ? new Trace(this.clock) : undefined;
     const nodes = ['A', 'B', 'C', 'D'].slice(0, setup.nodes);
     const sentinels = ['s1', 's2', 's3', 's4', 's5'].slice(0, setup.sentinels);
-    this.nodes = nodes.map(
-      (name, i) => new RedisNode(this, name, i === 0 ? undefined : 'A', setup.priorities?.[i - 1]),
-    );
+    this.nodes = nodes.map((name, i) => new RedisNode(this, name, setup.priorities?.[i - 1]));
+    for (const replica of this.nodes.slice(1)) replica.startAsReplicaOf(this.node('A'));
     this.sentinels = sentinels.map(
       (name, i) => new Sentinel(this, name, setup.sharesHosts ? nodes[i] : undefined),
     );
-    for (const sentinel of this.sentinels) sentinel.know(nodes, sentinels);
+    for (const sentinel of this.sentinels) {
+      sentinel.know(nodes, sentinels);
+      const infoAgeMs = this.random.between(0, timings.infoMs);
+      for (const monitored of sentinel.nodes.values()) monitored.startAsKnown(infoAgeMs);
+    }
     if (setup.writeEveryMs)
       this.clock.every(setup.writeEveryMs, () => this.nodes.forEach((node) => node.write()));
   }
@@ -73,11 +86,6 @@ export class Deployment {
     return this.sentinels.find((sentinel) => sentinel.name === name) ?? assert.fail(`no sentinel ${name}`);
   }
 
-  /** Lets followers that were just added start following. */
-  flushMicrotasks(): Promise<void> {
-    return Promise.resolve();
-  }
-
   /** Injects a fault once, at the next event on its channel. */
   addTrigger(fault: TriggeredFault): void {
     this.#triggeredFaults.push(fault);
@@ -85,6 +93,7 @@ export class Deployment {
 
   /** Called for each event that a sentinel publishes. */
   onEvent(sentinel: Sentinel, channel: string): void {
+    this.onPublish?.(channel);
     const index = this.#triggeredFaults.findIndex((fault) => fault.channel === channel);
     const [fault] = index < 0 ? [] : this.#triggeredFaults.splice(index, 1);
     if (fault === undefined) return;
@@ -119,6 +128,7 @@ export class Deployment {
   repair(): void {
     const [first] = [...this.sentinels].sort((a, b) => b.configEpoch - a.configEpoch);
     const master = first?.master ?? 'A';
+    this.wasReconfigured = true;
     this.trace?.log('operator', `${masterName} is ${master}: REPLICAOF, SENTINEL REMOVE and MONITOR`);
     for (const node of this.nodes) node.replicate(node.name === master ? undefined : master);
     for (const sentinel of this.sentinels) sentinel.reset(master);

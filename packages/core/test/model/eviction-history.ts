@@ -1,25 +1,27 @@
 import fc from 'fast-check';
-import { Deployment, type Setup } from './deployment.ts';
-import { InvariantChecker } from './invariants.ts';
-import { ModelResolver, realSubject, type Subject } from './resolver.ts';
-import { fixedSettings } from './start-history.ts';
+import {
+  between,
+  quietProcesses,
+  seeds,
+  Simulation,
+  type BaseHistory,
+  type Outcome,
+  type RunOptions,
+  type Script,
+} from './simulation.ts';
 import { shortTimings } from './timings.ts';
+import { steadyWriters } from './writer.ts';
 
 /** The sentinel on the master's host leads a planned failover, and is then stopped, as by a `preStop` hook. */
-export interface EvictionHistory {
-  readonly setup: Setup;
-  readonly resp3: boolean;
-  /** When the resolver starts, relative to `SENTINEL FAILOVER`. */
+export interface EvictionHistory extends BaseHistory {
+  /** When the application starts, relative to `SENTINEL FAILOVER`. */
   readonly startMs: number;
   /** When the leader and the master stop, relative to the promotion. */
   readonly leaderStopMs: number;
   readonly masterStopMs: number;
   /** When both are started again, relative to the promotion. */
   readonly restartMs: number;
-  readonly seed: number;
 }
-
-const between = (min: number, max: number): fc.Arbitrary<number> => fc.noBias(fc.integer({ min, max }));
 
 export const evictionHistories: fc.Arbitrary<EvictionHistory> = fc.record({
   setup: fc.record({
@@ -27,56 +29,56 @@ export const evictionHistories: fc.Arbitrary<EvictionHistory> = fc.record({
     sentinels: fc.constantFrom(3, 3, 5),
     wantsReplicas: fc.constant(false),
     sharesHosts: fc.constant(true),
+    isResp2: fc.boolean(),
   }),
-  resp3: fc.boolean(),
+  process: quietProcesses,
+  options: fc.constant({}),
+  writers: fc.tuple(steadyWriters),
   startMs: between(-1000, 1000),
   leaderStopMs: between(0, 1500),
   masterStopMs: between(0, 1500),
   restartMs: between(1600, 4000),
-  seed: fc.noShrink(fc.integer()),
+  seed: seeds,
 });
 
 const failoverAtMs = 1000;
-const runMs = 6000;
 
-/** Throws if traffic moves to a replica that only the leader reports. With `withTrace`, returns the trace instead. */
 export function runEvictionHistory(
   history: EvictionHistory,
-  subject: Subject = realSubject,
-  withTrace = false,
-): Promise<string[]> {
-  const world = new Deployment(history.setup, shortTimings, history.seed, withTrace);
-  try {
-    run(world, history, subject);
-  } catch (error) {
-    if (world.trace === undefined) throw error;
-    world.trace.log('!', (error as Error).message);
-  }
-  return Promise.resolve(world.trace?.lines ?? []);
+  { subject, withTrace }: RunOptions,
+): Promise<Outcome> {
+  const simulation = new Simulation(history, shortTimings, withTrace);
+  return simulation.run(script(simulation, history), subject);
 }
 
-function run(world: Deployment, history: EvictionHistory, subject: Subject): void {
+function* script(simulation: Simulation, history: EvictionHistory): Script {
+  const { world, checker } = simulation;
   const { clock } = world;
   const [leader, old] = [world.sentinel('s1'), world.node('A')];
+  const others = world.sentinels.filter((one) => one !== leader);
+  let restartAt = Infinity;
   const evict = (): void => {
     world.observer = undefined;
+    restartAt = clock.now + history.restartMs;
     clock.after(history.leaderStopMs, () => leader.crash());
     clock.after(history.masterStopMs, () => old.crash());
-    clock.after(history.restartMs, () => world.clearFaults());
+    clock.at(restartAt, () => world.clearFaults());
   };
   world.observer = { chosen: () => {}, promoted: evict };
   clock.after(failoverAtMs, () => leader.forceFailover());
-  clock.advance(failoverAtMs + history.startMs);
-
-  const checker = new InvariantChecker(world.trace);
-  const settings = { ...fixedSettings, switchOn: 'promotion' } as const;
-  const resolver = new ModelResolver(world, settings, history.resp3, subject, checker);
-  const others = world.sentinels.filter((one) => one !== leader);
-  for (const end = clock.now + runMs; clock.now < end; checker.check()) {
-    clock.advance(5);
-    const { master, hold } = resolver.topology;
-    if (master === undefined || master.host === old.name || hold) continue;
-    if (others.every((one) => one.namedMaster === old.name && !one.failover))
-      checker.fail('no move is undone', `traffic flows to ${master.host}, of which only the leader knows`);
-  }
+  let wasAlone = false;
+  // A hello message is in flight for less than this interval.
+  clock.every(15, () => {
+    const { target = old.name } = simulation;
+    const isAlone =
+      target !== old.name && others.every((one) => one.namedMaster === old.name && !one.failover);
+    if (isAlone && wasAlone)
+      checker.fail('no move is undone', `traffic flows to ${target}, of which only the leader knows`);
+    wasAlone = isAlone;
+  });
+  simulation.startReferenceClient();
+  yield failoverAtMs + history.startMs;
+  simulation.startApplication();
+  yield* simulation.until(() => clock.now > restartAt, 6000);
+  yield* simulation.finish(() => world.agreedMaster());
 }

@@ -1,32 +1,17 @@
 import type { Vote } from '../../src/guard/queries.ts';
 import { majorityOf } from '../../src/topology/state/consensus.ts';
-import type { FailoverStage } from '../../src/topology/replies/sentinel-messages.ts';
 import type { Sentinel } from './sentinel.ts';
 
-type State =
-  | 'wait_start'
-  | 'select_slave'
-  | 'send_slaveof_noone'
-  | 'wait_promotion'
-  | 'reconf_slaves'
-  | 'update_config';
+type State = 'wait_start' | 'select_slave' | 'send_slaveof_noone' | 'wait_promotion' | 'reconf_slaves';
 
-const stages: Readonly<Partial<Record<State, FailoverStage>>> = {
-  send_slaveof_noone: 'promoting',
-  wait_promotion: 'waiting',
-  reconf_slaves: 'promoted',
-  update_config: 'promoted',
-};
-
-/** Simulates `sentinelSelectSlave()`. Without writes, a random choice replaces the offsets. */
+/** Simulates `sentinelSelectSlave()`. */
 export function selectReplica(sentinel: Sentinel): string | undefined {
-  const { setup, random } = sentinel.world;
   const validMs = sentinel.watchedMaster.isDown ? 5000 : 30_000;
   const eligible = sentinel
     .replicas()
     .filter(({ isUp, priority, infoAgeMs }) => isUp && priority !== 0 && infoAgeMs <= validMs)
     .sort((a, b) => a.priority - b.priority || b.offset - a.offset || (a.runId < b.runId ? -1 : 1));
-  return (setup.writeEveryMs ? eligible[0] : random.pick(eligible))?.address.host;
+  return eligible[0]?.address.host;
 }
 
 /** A failover, which advances by one state at each tick of its leader. */
@@ -36,8 +21,11 @@ export class Failover {
   readonly isForced: boolean;
   /** Empty until the leader has chosen. */
   candidate = '';
+  state: State = 'wait_start';
+  readonly startedAt: number;
+  /** When the client process first read of this failover. */
+  knownAt: number = Infinity;
   readonly #epoch: number;
-  #state: State = 'wait_start';
   #since: number;
   readonly #reconfiguredAt = new Map<string, number>();
 
@@ -46,19 +34,15 @@ export class Failover {
     this.master = leader.master;
     this.isForced = isForced;
     this.#epoch = leader.currentEpoch;
-    this.#since = leader.now;
+    this.startedAt = this.#since = leader.now;
   }
 
   get isPromoted(): boolean {
-    return this.#state === 'reconf_slaves' || this.#state === 'update_config';
-  }
-
-  get stage(): FailoverStage | undefined {
-    return stages[this.#state];
+    return this.state === 'reconf_slaves';
   }
 
   advance(): void {
-    switch (this.#state) {
+    switch (this.state) {
       case 'wait_start':
         return this.#awaitElection();
       case 'select_slave':
@@ -69,19 +53,17 @@ export class Failover {
         return this.#isOverdue() ? this.#abort('-failover-abort-slave-timeout') : undefined;
       case 'reconf_slaves':
         return this.#reconfigure();
-      case 'update_config':
-        return this.leader.switchTo(this.candidate);
     }
   }
 
   /** Called when the candidate's `INFO` shows the role `master`. The new config epoch applies from now on. */
   sawPromotion(): void {
-    if (this.#state !== 'wait_promotion') return;
+    if (this.state !== 'wait_promotion') return;
     this.leader.configEpoch = this.#epoch;
     this.leader.save();
     this.#enter('reconf_slaves');
     this.leader.announce('+promoted-slave', this.candidate);
-    this.leader.sayHello();
+    this.leader.forceHello();
   }
 
   #awaitElection(): void {
@@ -114,33 +96,31 @@ export class Failover {
   }
 
   #promote(): void {
-    const { leader } = this;
-    const { network, observer, trace } = leader.world;
-    const { node, hasLink } = leader.watch(this.candidate);
-    if (!hasLink) return this.#isOverdue() ? this.#abort('-failover-abort-slave-timeout') : undefined;
+    const candidate = this.leader.watch(this.candidate);
+    if (!candidate.hasLink)
+      return this.#isOverdue() ? this.#abort('-failover-abort-slave-timeout') : undefined;
     this.#enter('wait_promotion');
-    const promote = (): void => {
-      trace?.log(node.name, `SLAVEOF NO ONE from ${leader.name}`);
-      if (!node.isMaster) observer?.promoted(this);
-      node.replicate(undefined);
-    };
-    network.stream(() => node.state !== 'down' && !leader.reaches(node)).push(() => node.receive(promote));
-    leader.announce('+failover-state-wait-promotion', this.candidate);
+    candidate.send(() => candidate.node.replicate(undefined, this));
+    this.leader.announce('+failover-state-wait-promotion', this.candidate);
   }
 
-  /** Points one more replica at the new master. The failover ends when all replicas follow, or at its timeout. */
+  /** Points one replica at a time to the new master. The failover ends when all follow, or at its timeout. */
   #reconfigure(): void {
-    const { now, world, nodes } = this.leader;
-    for (const [name, { node, hasLink, isDown }] of nodes) {
-      if (name === this.master || name === this.candidate || this.#reconfiguredAt.has(name)) continue;
-      if (isDown || !hasLink || !this.leader.reaches(node)) continue;
-      this.#reconfiguredAt.set(name, now);
-      return node.replicate(this.candidate);
+    const { leader, master, candidate } = this;
+    const { now, world, nodes } = leader;
+    const remaining = [...nodes.values()].filter(({ node: { name }, isDown, replicates }) => {
+      const isLate = now - (this.#reconfiguredAt.get(name) ?? now) > world.timings.reconfigureMs;
+      return name !== master && name !== candidate && replicates !== candidate && !isDown && !isLate;
+    });
+    const isOver = remaining.length === 0 || this.#isOverdue();
+    for (const one of isOver ? remaining : remaining.slice(0, 1)) {
+      if (!one.hasLink || this.#reconfiguredAt.has(one.node.name)) continue;
+      this.#reconfiguredAt.set(one.node.name, now);
+      one.send(() => one.node.replicate(candidate));
     }
-    const settled = [...this.#reconfiguredAt.values()].every((at) => now - at >= world.timings.eagerInfoMs);
-    if (!settled && !this.#isOverdue()) return;
-    this.#enter('update_config');
-    this.leader.announce(settled ? '+failover-end' : '+failover-end-for-timeout');
+    if (!isOver) return;
+    leader.announce(remaining.length === 0 ? '+failover-end' : '+failover-end-for-timeout');
+    leader.switchTo(candidate);
   }
 
   #isOverdue(): boolean {
@@ -148,7 +128,7 @@ export class Failover {
   }
 
   #enter(state: State): void {
-    this.#state = state;
+    this.state = state;
     this.#since = this.leader.now;
   }
 

@@ -104,7 +104,7 @@ export interface Clients {
   leave(which: number): void;
   throw(): void;
   suspect(node: string): void;
-  breakLink(which: number): void;
+  stop(): void;
 }
 
 export function injectFault(world: Deployment, clients: Clients, fault: Fault): void {
@@ -113,7 +113,7 @@ export function injectFault(world: Deployment, clients: Clients, fault: Fault): 
     case 'node':
       return injectNodeFault(world, nameOfNode(world, fault.which), fault.what);
     case 'sentinel':
-      return injectSentinelFault(world, clients, fault.which, fault.what);
+      return injectSentinelFault(world, fault.which, fault.what);
     case 'network':
       return injectNetworkFault(world, fault.island, fault.what);
     case 'client':
@@ -121,17 +121,18 @@ export function injectFault(world: Deployment, clients: Clients, fault: Fault): 
     case 'step':
       return world.addTrigger({
         channel: fault.step,
-        inject: (leader) => injectAtStep(world, leader, fault),
+        inject: (leader) => injectAtStep(clients, leader, fault),
       });
   }
 }
 
 function injectNodeFault(world: Deployment, name: string, what: string): void {
   const node = world.node(name);
+  world.wasReconfigured ||= ['promote', 'demote', 'restart as master'].includes(what);
   if (what === 'crash') node.crash();
   else if (what === 'freeze') node.freeze();
   else if (what === 'thaw') node.thaw();
-  else if (what === 'kill clients') node.killClients();
+  else if (what === 'kill clients') node.breakConnections();
   else if (what === 'promote') node.replicate(undefined);
   else if (what === 'demote') node.replicate(world.random.pick(world.nodes)?.name);
   else if (what === 'stale name') misrouteNode(world, name);
@@ -141,29 +142,26 @@ function injectNodeFault(world: Deployment, name: string, what: string): void {
 
 function misrouteNode(world: Deployment, name: string): void {
   world.misrouted.add(name);
-  world.node(name).killClients();
+  world.node(name).breakConnections();
 }
 
-function stopClient({ client: process, random }: Deployment): void {
-  process.stop(random.oneIn(2) ? random.between(20, 300) : random.between(300, 5000));
-}
-
-function injectSentinelFault(world: Deployment, clients: Clients, nth: number, what: string): void {
+function injectSentinelFault(world: Deployment, nth: number, what: string): void {
   const which = nth % world.sentinels.length;
   const sentinel = world.sentinels[which];
   if (sentinel === undefined) return;
+  world.wasReconfigured ||= ['monitor again', 'restart with an old file'].includes(what);
   if (what === 'crash') sentinel.crash();
   else if (what === 'freeze') sentinel.freeze();
   else if (what === 'thaw') sentinel.thaw();
   else if (what === 'failover') sentinel.forceFailover();
   else if (what === 'reset') sentinel.reset(undefined);
   else if (what === 'monitor again') sentinel.reset(sentinel.master);
-  else if (what === 'break its connection') clients.breakLink(which);
+  else if (what === 'break its connection') sentinel.breakConnections();
   else if (what === 'cut off from the client') world.network.cut(client, sentinel.name);
   else if (what === 'reuse its address') {
     // Most configured addresses leading elsewhere would mean that the deployment was set up again.
     if (world.sentinels.every(({ name }) => !world.misrouted.has(name))) world.misrouted.add(sentinel.name);
-    clients.breakLink(which);
+    sentinel.breakConnections();
   } else sentinel.restart(what === 'restart' ? 0 : world.random.between(1, 6));
 }
 
@@ -178,15 +176,16 @@ function injectClientFault(world: Deployment, clients: Clients, nth: number, wha
   if (what === 'join') clients.join();
   else if (what === 'leave') clients.leave(nth);
   else if (what === 'throw') clients.throw();
-  else if (what === 'stop') stopClient(world);
+  else if (what === 'stop') clients.stop();
   else clients.suspect(nameOfNode(world, nth));
 }
 
 function injectAtStep(
-  world: Deployment,
+  clients: Clients,
   leader: Sentinel,
   { whom, what, step }: Extract<Fault, { at: 'step' }>,
 ): void {
+  const { world } = leader;
   const targetName =
     whom === 'leader' ? leader.name : whom === 'master' ? leader.master : leader.failover?.candidate;
   if (!targetName) return;
@@ -195,7 +194,7 @@ function injectAtStep(
   if (what === 'crash') target.crash();
   else if (what === 'freeze') target.freeze();
   else if (what === 'cut off') world.network.partition([targetName]);
-  else if (what === 'stop the client') stopClient(world);
+  else if (what === 'stop the client') clients.stop();
   else if (what === 'stale name') misrouteNode(world, whom === 'leader' ? leader.master : targetName);
   else leader.reset(undefined);
 }

@@ -4,11 +4,10 @@ import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
 import type { Notice } from '../../src/topology/replies/sentinel-messages.ts';
 import { emptyTopology, type Observation, type Settings } from '../../src/topology/state/topology.ts';
 import { VirtualClock } from './clock.ts';
-import { settings } from './history.ts';
 import { nodePort } from './redis-node.ts';
 import { InvariantChecker } from './invariants.ts';
-import { realSubject, type Subject } from './resolver.ts';
 import { sentinelPort } from './sentinel.ts';
+import type { Outcome, RunOptions } from './simulation.ts';
 import { Trace } from './trace.ts';
 
 /** Random observations, in orders that no sentinel would produce. The invariants must hold here too. */
@@ -115,7 +114,11 @@ const anyObservation: fc.Arbitrary<Observation> = fc.oneof(
 );
 
 export const fuzzHistories: fc.Arbitrary<FuzzHistory> = fc.record({
-  settings,
+  settings: fc.record({
+    switchOn: fc.constantFrom('promotion', 'promotion', 'announcement'),
+    holdTimeoutMs: fc.constantFrom(2000, 2000, 400, 5000, undefined),
+    onMinority: fc.constantFrom('continue', 'hold'),
+  }),
   steps: fc.array(
     fc.record({ afterMs: fc.oneof(fc.nat(20), fc.nat(300), fc.nat(3000)), observation: anyObservation }),
     {
@@ -125,16 +128,15 @@ export const fuzzHistories: fc.Arbitrary<FuzzHistory> = fc.record({
   ),
 });
 
-/** Runs the observations and due ticks through `step()` alone. Throws if an invariant is violated. */
+/** Runs the observations and due ticks through `step()` alone. */
 export async function runFuzzHistory(
   history: FuzzHistory,
-  subject: Subject = realSubject,
-  withTrace = false,
-): Promise<string[]> {
+  { subject, withTrace }: RunOptions,
+): Promise<Outcome> {
   const clock = new VirtualClock();
   const trace = withTrace ? new Trace(clock) : undefined;
   const checker = new InvariantChecker(trace);
-  const followers = subject.followers((error) => checker.followerThrew(error));
+  const followers = new subject.Followers((error) => checker.threw(error));
   let topology = emptyTopology(
     { discoveryTimeoutMs: 300, minorityAfterMs: 1500, holdLeadMs: 10, ...history.settings },
     clock.now,
@@ -149,6 +151,7 @@ export async function runFuzzHistory(
       else if (change.type === 'move' && change.from) followers.notify(change);
     }
     checker.checkTransition({ before, observation, after, changes, now });
+    checker.checkFollowers(after);
     checker.checkPollTargets(after, pollTargets(after, now), subject.nextDeadline(after, now), now);
   };
   const client = checker.client('client');
@@ -167,9 +170,9 @@ export async function runFuzzHistory(
     }
     clock.advance(until - clock.now);
     observe(withTimestamps(observation, clock.now));
-    if (!withTrace) checker.check();
+    if (checker.violation) break;
   }
-  return trace?.lines ?? [];
+  return { violation: checker.violation, trace: trace?.lines ?? [] };
 }
 
 function withTimestamps(observation: Observation, now: number): Observation {

@@ -90,6 +90,13 @@ export class GuardAgent {
     this.#poll();
   }
 
+  /** Returns a function that cancels the timeout. */
+  #timeout(delayMs: number, run: () => void): () => void {
+    let isCancelled = false;
+    this.#world.clock.after(delayMs, () => isCancelled || run());
+    return () => void (isCancelled = true);
+  }
+
   #end(): void {
     this.#outage = undefined;
     this.#cancel();
@@ -168,7 +175,7 @@ export class GuardAgent {
   #exchange<T>(sentinel: Sentinel, run: () => T, onReply: (reply: T) => void): void {
     const { clock, network } = this.#world;
     let isOver = false;
-    const cancelTimeout = clock.after(replyTimeoutMs, () => {
+    const cancelTimeout = this.#timeout(replyTimeoutMs, () => {
       isOver = true;
       this.#lost.add(sentinel.name);
       this.#pendingQueries.delete(sentinel.name);
@@ -199,7 +206,7 @@ export class GuardAgent {
     if (decision?.do === 'elect') return this.#elect(decision);
     if (decision?.do === 'order') return this.#requestFailover(decision.sentinel);
     this.#cancel();
-    this.#cancel = this.#world.clock.after(nextPollAt(this.#outage, decision, now) - now, () =>
+    this.#cancel = this.#timeout(nextPollAt(this.#outage, decision, now) - now, () =>
       this.#run(() => this.#poll()),
     );
   }

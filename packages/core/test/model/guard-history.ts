@@ -4,6 +4,7 @@ import { Deployment, type Setup } from './deployment.ts';
 import { weighted } from './faults.ts';
 import { GuardAgent, type Decide } from './guard-agent.ts';
 import { GuardInvariantChecker } from './guard-invariants.ts';
+import type { Outcome } from './simulation.ts';
 import { realTimings, type Timings } from './timings.ts';
 
 type GuardFault =
@@ -66,12 +67,11 @@ export const guardHistories: fc.Arbitrary<GuardHistory> = fc.record({
   seed: fc.noShrink(fc.integer()),
 });
 
-/** Runs a history, and throws if an invariant is violated. With `withTrace`, returns the trace instead. */
 export async function runGuardHistory(
   { setup, timings, faults, silentMs, seed }: GuardHistory,
   decide: Decide = nextAction,
   withTrace = false,
-): Promise<string[]> {
+): Promise<Outcome> {
   const withWrites = { ...setup, wantsReplicas: false, writeEveryMs: 10 };
   const world = new Deployment(withWrites, { ...realTimings, ...timings }, seed, withTrace);
   const checker = new GuardInvariantChecker(world);
@@ -87,8 +87,10 @@ export async function runGuardHistory(
     injectFault(world, guards, fault);
   }
   world.clock.advance(5000);
-  if (checker.violation && !withTrace) throw new Error(checker.violation);
-  return world.trace?.lines ?? [];
+  return {
+    violation: checker.violation ? new Error(checker.violation) : undefined,
+    trace: world.trace?.lines ?? [],
+  };
 }
 
 function injectFault(world: Deployment, guards: readonly GuardAgent[], fault: GuardFault): void {

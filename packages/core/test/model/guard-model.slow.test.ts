@@ -8,7 +8,8 @@ import { guardMutants } from './guard-mutants.ts';
 /** Runs random histories, and returns the first invariant violation. */
 async function search(numRuns: number, seed: number, decide?: Decide): Promise<string | undefined> {
   const property = fc.asyncProperty(guardHistories, async (history) => {
-    await runGuardHistory(history, decide);
+    const { violation } = await runGuardHistory(history, decide);
+    if (violation) throw violation;
   });
   const { errorInstance } = await fc.check(property, { numRuns, seed, endOnFailure: true });
   return errorInstance instanceof Error ? errorInstance.message : undefined;

@@ -1,41 +1,41 @@
 import fc from 'fast-check';
-import type { Settings } from '../../src/topology/state/topology.ts';
-import { Deployment, type Setup } from './deployment.ts';
 import { faults, injectFault, type Clients, type TimedFault } from './faults.ts';
-import { InvariantChecker } from './invariants.ts';
-import { ModelResolver, realSubject, type Subject } from './resolver.ts';
-import { linkTimings } from './sentinel-link.ts';
+import {
+  nodeOptions,
+  quietProcesses,
+  seeds,
+  Simulation,
+  switchOn,
+  type BaseHistory,
+  type Outcome,
+  type RunOptions,
+  type Script,
+} from './simulation.ts';
 import { shortTimings } from './timings.ts';
+import { steadyWriters } from './writer.ts';
 
-export interface History {
-  readonly setup: Setup;
-  readonly settings: Pick<Settings, 'switchOn' | 'holdTimeoutMs' | 'onMinority'>;
-  readonly resp3: boolean;
+export interface History extends BaseHistory {
   readonly faults: readonly TimedFault[];
-  /** Seeds the network delays and the sentinels' random choices. */
-  readonly seed: number;
-  readonly sharesHosts: boolean;
-  readonly usesTls: boolean;
 }
-
-export const settings: fc.Arbitrary<History['settings']> = fc.record({
-  switchOn: fc.constantFrom('promotion', 'promotion', 'announcement'),
-  holdTimeoutMs: fc.constantFrom(2000, 2000, 400, 5000, undefined),
-  onMinority: fc.constantFrom('continue', 'hold'),
-});
 
 export const histories: fc.Arbitrary<History> = fc.record({
   setup: fc.record({
     nodes: fc.constantFrom(3, 3, 2, 4),
     sentinels: fc.constantFrom(3, 3, 3, 5),
     wantsReplicas: fc.boolean(),
+    sharesHosts: fc.boolean(),
+    isResp2: fc.boolean(),
   }),
-  settings,
-  resp3: fc.boolean(),
+  process: quietProcesses,
+  options: fc.record({
+    switchOn,
+    hold: fc.constantFrom(undefined, undefined, { timeoutMs: 400 }, { timeoutMs: 5000 }, false as const),
+    onMinority: fc.constantFrom('continue', 'hold'),
+    node: nodeOptions,
+  }),
+  writers: fc.tuple(steadyWriters),
   faults,
-  seed: fc.noShrink(fc.integer()),
-  sharesHosts: fc.boolean(),
-  usesTls: fc.boolean(),
+  seed: seeds,
 });
 
 /** How long the sentinels and a resolver may take to agree once there are no more faults. */
@@ -50,52 +50,40 @@ const recovery = {
   endMs: 120_000,
 } as const;
 
-/** Runs a history, and throws if an invariant is violated. With `withTrace`, returns the trace instead. */
-export async function runHistory(
-  history: History,
-  subject: Subject = realSubject,
-  withTrace = false,
-): Promise<string[]> {
-  const setup = { ...history.setup, sharesHosts: history.sharesHosts };
-  const world = new Deployment(setup, shortTimings, history.seed, withTrace);
-  const checker = new InvariantChecker(world.trace, world.client);
-  const { pingIntervalMs, commandTimeoutMs } = linkTimings;
-  const minorityAfterMs = pingIntervalMs + commandTimeoutMs;
-  const fixed = { discoveryTimeoutMs: 300, holdLeadMs: 10, minorityAfterMs };
-  const all: Settings = { ...fixed, ...history.settings, usesTls: history.usesTls };
-  const resolver = new ModelResolver(world, all, history.resp3, subject, checker);
-  const clients = clientsOf(world, resolver, checker);
-  try {
-    clients.join();
-    for (const { afterMs, fault } of history.faults) {
-      await world.flushMicrotasks();
-      clients.arrive();
-      world.clock.advance(afterMs);
-      checker.check();
-      injectFault(world, clients, fault);
-    }
-    await world.flushMicrotasks();
-    clients.arrive();
-    settle(world, resolver, checker);
-    checker.check();
-  } catch (error) {
-    if (world.trace === undefined) throw error;
-    world.trace.log('!', (error as Error).message);
-  }
-  return world.trace?.lines ?? [];
+export function runHistory(history: History, { subject, withTrace }: RunOptions): Promise<Outcome> {
+  const simulation = new Simulation(history, shortTimings, withTrace);
+  return simulation.run(script(simulation, history), subject);
 }
 
-/** Ends all faults, and checks that the resolver reaches the master that the sentinels agree on. */
-function settle(world: Deployment, resolver: ModelResolver, checker: InvariantChecker): void {
+function* script(simulation: Simulation, history: History): Script {
+  const { world, process } = simulation;
+  const clients = clientsOf(simulation);
+  simulation.startReferenceClient();
+  simulation.startApplication();
+  yield 1;
+  clients.join();
+  for (const { afterMs, fault } of history.faults) {
+    yield afterMs;
+    injectFault(world, clients, fault);
+  }
   world.clearFaults();
-  world.clock.advance(Math.max(0, world.client.resumesAt - world.clock.now));
+  process.disarm();
+  yield* simulation.until(() => !process.isStalled, Infinity);
+  for (const writer of simulation.writers) writer.denseUntil = 0;
+  const clearedAt = world.clock.now;
+  yield* settle(simulation);
+  yield* simulation.finish(() => world.agreedMaster(), clearedAt);
+}
+
+/** Checks that the resolver reaches the master that the sentinels agree on. */
+function* settle(simulation: Simulation): Script {
+  const { world, checker } = simulation;
   let agreed: { readonly master: string; readonly since: number } | undefined;
   let restingSince: number | undefined;
   const begun = world.clock.now;
   let repairedAt = begun;
   while (world.clock.now - begun < recovery.endMs) {
-    world.clock.advance(recovery.stepMs);
-    checker.check();
+    yield recovery.stepMs;
     const { now } = world.clock;
     const master = world.agreedMaster();
     if (master !== agreed?.master) agreed = master === undefined ? undefined : { master, since: now };
@@ -106,43 +94,41 @@ function settle(world: Deployment, resolver: ModelResolver, checker: InvariantCh
       world.repair();
       continue;
     }
-    const { topology } = resolver;
-    const isThere = topology.master?.host === agreed.master && topology.verified && !topology.hold;
+    const { topology, target } = simulation;
+    const isThere = target === agreed.master && topology?.verified === true;
     restingSince = isThere ? (restingSince ?? now) : undefined;
     if (restingSince !== undefined && now - Math.max(restingSince, agreed.since) >= recovery.restMs) return;
     if (!isThere && now - agreed.since > recovery.graceMs) {
-      const state = `${topology.master?.host ?? 'nowhere'}${topology.hold ? `, held for ${topology.hold.id}` : ''}`;
+      const state = `${topology?.master?.host ?? 'nowhere'}${topology?.hold ? `, held for ${topology.hold.id}` : ''}`;
       return checker.fail('ends on the master', `${agreed.master}, and not ${state}`);
     }
   }
   throw new Error('the model is wrong: the sentinels did not agree');
 }
 
-function clientsOf(
-  world: Deployment,
-  resolver: ModelResolver,
-  checker: InvariantChecker,
-): Clients & { arrive(): void } {
-  const joined: { readonly arrive: () => void; readonly leave: () => void }[] = [];
+function clientsOf(simulation: Simulation): Clients {
+  const { world, process, checker } = simulation;
+  const leaves: (() => void)[] = [];
+  const join = (): void => {
+    const member = checker.client(`client ${leaves.length + 1}`);
+    const unfollow = simulation.resolver?.follow(member.follower);
+    // A follower starts to follow in a microtask.
+    queueMicrotask(() => member.joined(simulation.topology));
+    leaves.push(() => {
+      unfollow?.();
+      member.left();
+    });
+  };
   return {
-    join: () => {
-      const member = checker.client(`client ${joined.length + 1}`);
-      const unfollow = resolver.followers.add(member.follower);
-      joined.push({
-        arrive: () => member.joined(resolver.topology),
-        leave: () => {
-          unfollow();
-          member.left();
-        },
-      });
-    },
-    leave: (which) => joined[which % joined.length]?.leave(),
+    join: () => process.request(join),
+    leave: (which) => process.request(() => leaves[which % leaves.length]?.()),
     throw: () => checker.letThrow(),
-    suspect: (node) =>
-      world.client.read(() => resolver.observe({ type: 'suspect', address: world.node(node).address })),
-    breakLink: (which) => resolver.links[which]?.break(),
-    arrive: () => {
-      for (const { arrive } of joined) arrive();
+    suspect: (node) => process.request(() => simulation.resolver?.suspect(world.node(node).address)),
+    stop: () => {
+      const { random } = world;
+      const ms = random.oneIn(2) ? random.between(20, 300) : random.between(300, 5000);
+      const place = random.pick(['callback', 'instruction', 'idle'] as const) ?? 'idle';
+      process.stall({ place, skip: random.between(0, 10), ms });
     },
   };
 }

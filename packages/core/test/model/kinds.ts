@@ -1,17 +1,19 @@
 import fc from 'fast-check';
+import { realSubject, type Subject } from './core.ts';
 import { evictionHistories, runEvictionHistory } from './eviction-history.ts';
 import { fuzzHistories, runFuzzHistory } from './fuzz-history.ts';
 import { guardHistories, runGuardHistory } from './guard-history.ts';
 import { histories, runHistory } from './history.ts';
 import { interruptedHistories, partitionHistories, runInterruptedHistory } from './interrupted-history.ts';
+import type { Invariant } from './invariants.ts';
 import { plannedHistories, runPlannedHistory } from './planned-history.ts';
-import type { Subject } from './resolver.ts';
+import type { Outcome, RunOptions } from './simulation.ts';
 import { runStartHistory, startHistories } from './start-history.ts';
 
 export interface SearchResult {
   readonly numRuns: number;
   /** The shortest failing history that was found. `path` replays it. */
-  readonly failure: { readonly error: Error; readonly path: string; readonly trace: string[] } | undefined;
+  readonly failure: (Outcome & { readonly path: string; readonly history: unknown }) | undefined;
 }
 
 export interface Search {
@@ -21,55 +23,65 @@ export interface Search {
   readonly path?: string | undefined;
   readonly subject?: Subject;
   readonly shrink?: boolean;
+  /** Ignores the violations of other invariants. */
+  readonly only?: Invariant;
 }
 
-/** The default kinds; see `README.md`. */
-export const kinds = [
-  'sentinel',
-  'fuzz',
-  'planned',
-  'start',
-  'eviction',
-  'interrupted',
-  'partition',
-] as const;
-/** The guard's histories take longer, so they run only on request. */
-export const allKinds: readonly [...typeof kinds, 'guard'] = [...kinds, 'guard'];
-export type Kind = (typeof allKinds)[number];
+interface Definition {
+  readonly histories: fc.Arbitrary<unknown>;
+  /** Runs a history, which is plain data. */
+  readonly run: (history: unknown, options: RunOptions) => Promise<Outcome>;
+  /** Its percentage of a search of all kinds. The guard's histories take long, so they run only on request. */
+  readonly share: number;
+}
+
+export type Kind =
+  | 'planned'
+  | 'sentinel'
+  | 'start'
+  | 'eviction'
+  | 'interrupted'
+  | 'partition'
+  | 'fuzz'
+  | 'guard';
+
+function define<T>(
+  share: number,
+  arbitrary: fc.Arbitrary<T>,
+  run: (history: T, options: RunOptions) => Promise<Outcome>,
+): Definition {
+  return { share, histories: arbitrary, run: (history, options) => run(history as T, options) };
+}
+
+/** See `README.md`. */
+export const kinds: Readonly<Record<Kind, Definition>> = {
+  planned: define(60, fc.noBias(plannedHistories), runPlannedHistory),
+  sentinel: define(5, histories, runHistory),
+  start: define(10, fc.noBias(startHistories), runStartHistory),
+  eviction: define(3, fc.noBias(evictionHistories), runEvictionHistory),
+  interrupted: define(5, fc.noBias(interruptedHistories), runInterruptedHistory),
+  partition: define(2, fc.noBias(partitionHistories), runInterruptedHistory),
+  fuzz: define(15, fuzzHistories, runFuzzHistory),
+  guard: define(0, guardHistories, (history, { withTrace }) =>
+    runGuardHistory(history, undefined, withTrace),
+  ),
+};
 
 /** Runs random histories until an invariant is violated. */
-export function search(kind: Kind, options: Search): Promise<SearchResult> {
-  if (kind === 'guard')
-    return find(
-      guardHistories,
-      (history, _, withTrace) => runGuardHistory(history, undefined, withTrace),
-      options,
-    );
-  if (kind === 'eviction') return find(evictionHistories, runEvictionHistory, options);
-  if (kind === 'interrupted') return find(interruptedHistories, runInterruptedHistory, options);
-  if (kind === 'partition') return find(partitionHistories, runInterruptedHistory, options);
-  if (kind === 'planned') return find(plannedHistories, runPlannedHistory, options);
-  if (kind === 'start') return find(startHistories, runStartHistory, options);
-  return kind === 'sentinel'
-    ? find(histories, runHistory, options)
-    : find(fuzzHistories, runFuzzHistory, options);
-}
-
-async function find<T>(
-  arbitrary: fc.Arbitrary<T>,
-  runOne: (history: T, subject: Subject | undefined, withTrace?: boolean) => Promise<string[]>,
-  { runs, seed, path, subject, shrink = true }: Search,
+export async function search(
+  kind: Kind,
+  { runs, seed, path, subject = realSubject, shrink = true, only }: Search,
 ): Promise<SearchResult> {
+  const { histories: arbitrary, run } = kinds[kind];
   const property = fc.asyncProperty(arbitrary, async (history) => {
-    await runOne(history, subject);
+    const { violation } = await run(history, { subject, withTrace: false });
+    return !violation?.message.startsWith(only ?? '');
   });
-  const only =
+  const extent =
     path === undefined ? { numRuns: runs, endOnFailure: !shrink } : { path, numRuns: 1, endOnFailure: true };
-  const details = await fc.check(property, { seed, ...only });
-  if (!details.failed) return { numRuns: details.numRuns, failure: undefined };
-  const error =
-    details.errorInstance instanceof Error ? details.errorInstance : new Error('it failed without an error');
-  const [history] = details.counterexample ?? [];
-  const trace = history === undefined ? [] : await runOne(history, subject, true);
-  return { numRuns: details.numRuns, failure: { error, path: details.counterexamplePath ?? '', trace } };
+  const { numRuns, counterexample, counterexamplePath } = await fc.check(property, { seed, ...extent });
+  if (counterexample === null) return { numRuns, failure: undefined };
+  const [history] = counterexample;
+  const outcome = await run(history, { subject, withTrace: true });
+  return { numRuns, failure: { ...outcome, path: counterexamplePath ?? '', history } };
 }

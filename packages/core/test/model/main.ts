@@ -2,74 +2,86 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import { allKinds, kinds, search, type Kind } from './kinds.ts';
+import { realSubject } from './core.ts';
+import { kinds, search, type Kind } from './kinds.ts';
+import type { Outcome } from './simulation.ts';
 
-interface RunOptions {
+interface Options {
   readonly runs: number;
   readonly seed: number;
   readonly kind?: Kind;
   readonly path?: string;
+  readonly history?: string;
   readonly part: boolean;
 }
 
 /** A fixed size, so that every machine runs the same histories. */
 const runsPerPart = 5000;
+const names = Object.keys(kinds) as Kind[];
 
 // `pnpm model -- --seed 1` passes the `--` on.
 const argv = process.argv.slice(2);
-const { runs, seed, path, ...choice } = createCommand()
+const { runs, seed, path, history, ...choice } = createCommand()
   .parse(argv[0] === '--' ? argv.slice(1) : argv, { from: 'user' })
-  .opts<RunOptions>();
-const chosen = choice.kind ? [choice.kind] : kinds;
+  .opts<Options>();
 
-if (choice.part || path !== undefined) {
-  for (const kind of chosen) if (!(await run(kind))) process.exitCode = 1;
-} else {
-  for (const kind of chosen) if (!(await runInParts(kind))) process.exitCode = 1;
+if (history !== undefined) {
+  const options = { subject: realSubject, withTrace: true };
+  print(await kinds[choice.kind ?? 'planned'].run(JSON.parse(history), options));
+} else if (choice.part || path !== undefined) await run(choice.kind ?? 'planned');
+else await runInParts();
+
+function print({ trace, violation }: Outcome, ...more: string[]): void {
+  process.stdout.write(
+    [...trace, '', violation?.message ?? 'No invariant is violated.', ...more, ''].join('\n'),
+  );
+  if (violation) process.exitCode = 1;
 }
 
-async function run(kind: Kind): Promise<boolean> {
-  const { failure } = await search(kind, { runs, seed, path });
-  if (failure === undefined) {
-    if (path !== undefined) process.stdout.write(`${kind}: that history violates no invariant\n`);
-    return true;
-  }
-  const replay = `pnpm model --kind ${kind} --seed ${seed} --path ${failure.path}`;
-  process.stdout.write(
-    [...failure.trace, '', failure.error.message, `To replay: ${replay}`].join('\n') + '\n',
+async function run(kind: Kind): Promise<void> {
+  const { failure, numRuns } = await search(kind, { runs, seed, path });
+  if (failure === undefined)
+    return path === undefined ? undefined : print({ trace: [], violation: undefined });
+  print(
+    failure,
+    `Found after ${numRuns} histories. To replay: pnpm model --kind ${kind} --seed ${seed} --path ${failure.path}`,
+    `Or, without the generator: pnpm model --kind ${kind} --history '${JSON.stringify(failure.history)}'`,
   );
-  return false;
 }
 
 /** Each part has its own process and seed, so a failure can be replayed without the other parts. */
-async function runInParts(kind: Kind): Promise<boolean> {
-  const startedAt = performance.now();
-  let next = 0;
-  let hasPassed = true;
+async function runInParts(): Promise<void> {
+  const parts = (choice.kind ? [choice.kind] : names).flatMap((kind) => {
+    const total = choice.kind ? runs : Math.round((runs * kinds[kind].share) / 100);
+    return Array.from({ length: Math.ceil(total / runsPerPart) }, (_, i) => {
+      return { kind, seed: seed + i, runs: Math.min(runsPerPart, total - i * runsPerPart) };
+    });
+  });
   const work = async (): Promise<void> => {
-    for (let part = next++; part * runsPerPart < runs; part = next++) {
-      const count = Math.min(runsPerPart, runs - part * runsPerPart);
-      const options = ['--part', '--kind', kind, '--runs', `${count}`, '--seed', `${seed + part}`];
+    for (let part = parts.shift(); part; part = parts.shift()) {
+      const startedAt = performance.now();
+      const options = ['--part', '--kind', part.kind, '--runs', `${part.runs}`, '--seed', `${part.seed}`];
       const [code] = (await once(fork(import.meta.filename, options), 'exit')) as [number | null];
-      hasPassed &&= code === 0;
+      const seconds = ((performance.now() - startedAt) / 1000).toFixed(0);
+      const result = code === 0 ? 'no violations' : 'FAILED';
+      process.stdout.write(
+        `${part.kind}, seed ${part.seed}: ${part.runs} histories in ${seconds} s, ${result}\n`,
+      );
+      if (code !== 0) process.exitCode = 1;
     }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));
-  const seconds = ((performance.now() - startedAt) / 1000).toFixed(0);
-  process.stdout.write(
-    `${kind}: ${runs} histories in ${seconds} s, ${hasPassed ? 'no violations' : 'FAILED'}\n`,
-  );
-  return hasPassed;
 }
 
 function createCommand(): Command {
   return new Command('model')
     .usage('[options]')
     .description('Runs simulated failovers on all CPU cores. See packages/core/test/model/README.md.')
-    .option('--runs <number>', 'number of histories of each kind', wholeNumber(1), 100_000)
+    .option('--runs <number>', 'number of histories', wholeNumber(1), 50_000)
     .option('--seed <number>', 'random seed', wholeNumber(0), 1)
-    .addOption(new Option('--kind <kind>', 'run only this kind').choices(allKinds))
+    .addOption(new Option('--kind <kind>', 'run only this kind').choices(names))
     .option('--path <path>', 'replay a failure and print its trace')
+    .option('--history <json>', 'run this history and print its trace')
     .addOption(new Option('--part', 'run as a worker process').default(false).hideHelp())
     .helpOption('-h, --help', 'show this help')
     .allowExcessArguments(false);

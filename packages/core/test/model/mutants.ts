@@ -1,12 +1,10 @@
 import { sameAddress, type NodeAddress } from '../../src/address.ts';
 import { reportingSentinels } from '../../src/topology/state/consensus.ts';
 import type { Follower } from '../../src/topology/state/follower.ts';
-import { Followers } from '../../src/resolver/followers.ts';
-import { step } from '../../src/topology/decisions.ts';
 import type { Change, Observation, Topology } from '../../src/topology/state/topology.ts';
+import { realSubject, type Subject } from './core.ts';
 import type { Invariant } from './invariants.ts';
 import type { Kind } from './kinds.ts';
-import { realSubject, type Subject } from './resolver.ts';
 
 /** A deliberately broken version of the code under test, and the invariant that it violates. */
 export interface Mutant {
@@ -16,6 +14,8 @@ export interface Mutant {
   /** The only kind of history that detects it. */
   readonly kind?: Kind;
 }
+
+const { step, Followers, outcomesOf } = realSubject;
 
 type Step = typeof step;
 
@@ -48,6 +48,15 @@ const assumingMaster = (candidateIn: (observation: Observation) => NodeAddress |
     const [assumed, more] = step(after, { type: 'role', address, role: { kind: 'master', offset: 0 } }, now);
     return [assumed, [...changes, ...more]];
   });
+
+/** Changes what the engine concludes about the commands in flight at a move. */
+const concluding = (outcome: 'has-run' | 'may-have-run' | 'not-run'): Subject => ({
+  ...realSubject,
+  outcomesOf: (exchanges, evidence) =>
+    outcomesOf(exchanges, evidence).map((one) =>
+      one.exchange.reply?.isComplete ? { ...one, outcome } : one,
+    ),
+});
 
 class IgnoresUnfollow extends Followers {
   override add(follower: Follower): () => void {
@@ -106,7 +115,7 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'followers are called after unfollow()',
     breaks: 'nothing after unfollow',
-    subject: { ...realSubject, followers: (onError) => new IgnoresUnfollow(onError) },
+    subject: { ...realSubject, Followers: IgnoresUnfollow },
   },
   {
     what: 'the config epoch follows the latest report',
@@ -175,6 +184,7 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'traffic returns to a replaced master',
     breaks: 'writes reach our master',
+    kind: 'partition',
     subject: withStep((before, observation, now) => {
       const [after, changes] = step(before, observation, now);
       return [after.hold?.kind === 'replaced' ? { ...after, hold: undefined } : after, changes];
@@ -262,5 +272,23 @@ export const mutants: readonly Mutant[] = [
       if (observation.type !== 'sentinel') return observation;
       return { ...observation, view: { ...observation.view, address: { host: 'elsewhere', port: 1 } } };
     }),
+  },
+  {
+    what: 'every reply of the old master is delivered',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    subject: concluding('has-run'),
+  },
+  {
+    what: 'every write that waits for a move is resent',
+    breaks: 'a write runs once',
+    kind: 'planned',
+    subject: concluding('not-run'),
+  },
+  {
+    what: 'replication offsets are ignored',
+    breaks: 'only a pause',
+    kind: 'planned',
+    subject: concluding('may-have-run'),
   },
 ];

@@ -4,19 +4,31 @@ import type { VirtualClock } from './clock.ts';
 /** The network name of the process that runs the resolver. */
 export const client = 'client';
 
+/** The processes lie on a line, with the client at 0. The latency between two of them is their distance plus jitter. */
+export interface Geography {
+  /** By name, in milliseconds. Default 0. */
+  readonly positions: Readonly<Record<string, number>>;
+  readonly jitterMs: number;
+}
+
 /** Simulates reachability and latency. */
 export class Network {
   /** Whether messages between sentinels can be lost or duplicated. */
   lossy = false;
   slow = false;
-  /** The limit while the network is not slow. */
-  maxLatencyMs = 12;
+  wasSlow = false;
+  wasLossy = false;
+  readonly #geography: Geography | undefined;
   readonly #clock: VirtualClock;
   readonly #random: Random;
   #island: ReadonlySet<string> = new Set();
   readonly #cut = new Set<string>();
+  readonly #formerIslands: ReadonlySet<string>[] = [];
+  readonly #formerCuts = new Set<string>();
 
-  constructor(clock: VirtualClock, random: Random) {
+  /** Without a geography, each latency is 1 to 12 ms. */
+  constructor(clock: VirtualClock, random: Random, geography: Geography | undefined) {
+    this.#geography = geography;
     this.#clock = clock;
     this.#random = random;
   }
@@ -26,13 +38,25 @@ export class Network {
     return this.#cut.size === 0 || !this.#cut.has(pairOf(a, b));
   }
 
+  /** Whether these two have ever been unable to reach each other. */
+  wasCut(a: string, b: string): boolean {
+    return this.#formerCuts.has(pairOf(a, b)) || this.#formerIslands.some((one) => one.has(a) !== one.has(b));
+  }
+
   /** Isolates these processes from all others. */
   partition(island: readonly string[]): void {
     this.#island = new Set(island);
+    this.#formerIslands.push(this.#island);
   }
 
   cut(a: string, b: string): void {
     this.#cut.add(pairOf(a, b));
+    this.noteCut(a, b);
+  }
+
+  /** Records a fault that ends a connection between these two. */
+  noteCut(a: string, b: string): void {
+    this.#formerCuts.add(pairOf(a, b));
   }
 
   restore(a: string, b: string): void {
@@ -46,47 +70,64 @@ export class Network {
     this.slow = false;
   }
 
-  latencyMs(): number {
-    return this.#random.between(1, this.slow ? 300 : this.maxLatencyMs);
+  latencyMs(from: string = client, to: string = client): number {
+    const fraction = this.#random.fraction();
+    this.wasSlow ||= this.slow;
+    if (this.#geography === undefined) return 1 + fraction * (this.slow ? 299 : 11);
+    const { positions, jitterMs } = this.#geography;
+    return 0.05 + Math.abs((positions[from] ?? 0) - (positions[to] ?? 0)) + jitterMs * fraction ** 4;
   }
 
-  later(arrive: () => void, distanceMs = 0): void {
-    this.#clock.after(distanceMs + this.latencyMs(), arrive);
+  later(arrive: () => void): void {
+    this.#clock.after(this.latencyMs(), arrive);
   }
 
   /** Sends a message that may be reordered, lost or duplicated. */
   send(from: string, to: string, arrive: () => void): void {
+    this.wasLossy ||= this.lossy;
     if (!this.isOpen(from, to) || (this.lossy && this.#random.oneIn(3))) return;
-    this.later(arrive);
+    this.#clock.after(this.latencyMs(from, to), arrive);
     if (this.lossy && this.#random.oneIn(4)) this.later(arrive);
   }
 
-  /** One direction of a TCP connection: ordered, without duplicates, and delayed while it is blocked. */
-  stream(isBlocked: () => boolean, distanceMs = 0): Stream {
-    return new Stream(this.#clock, () => distanceMs + this.latencyMs(), isBlocked);
+  stream(from: string, to: string): Stream {
+    return new Stream(this.#clock, this, from, to);
   }
 }
 
 const retransmitMs = 60;
 
+/** One direction of a TCP connection: ordered, without duplicates, and delayed while it is blocked. */
 export class Stream {
+  /** When the last packets that had been dropped were retransmitted. */
+  blockedUntil: number = -Infinity;
   readonly #clock: VirtualClock;
-  readonly #latencyMs: () => number;
-  readonly #isBlocked: () => boolean;
-  #last = 0;
-  readonly #waiting: (() => void)[] = [];
+  readonly #network: Network;
+  readonly #from: string;
+  readonly #to: string;
+  #sentAt = -1;
+  #arrivesAt = 0;
+  readonly #blocked: (() => void)[] = [];
   #closed = false;
 
-  constructor(clock: VirtualClock, latencyMs: () => number, isBlocked: () => boolean) {
+  constructor(clock: VirtualClock, network: Network, from: string, to: string) {
     this.#clock = clock;
-    this.#latencyMs = latencyMs;
-    this.#isBlocked = isBlocked;
+    this.#network = network;
+    this.#from = from;
+    this.#to = to;
   }
 
-  push(arrive: () => void): void {
-    this.#last = Math.max(this.#last, this.#clock.now + this.#latencyMs());
-    this.#waiting.push(arrive);
-    this.#clock.after(this.#last - this.#clock.now, () => this.#deliver());
+  /** Returns the delay. What is sent at the same moment travels together, unless it has `extraMs`. */
+  push(arrive: () => void, extraMs = 0): number {
+    const { now } = this.#clock;
+    if (now !== this.#sentAt || extraMs > 0)
+      this.#arrivesAt = Math.max(
+        this.#arrivesAt,
+        now + this.#network.latencyMs(this.#from, this.#to) + extraMs,
+      );
+    this.#sentAt = now;
+    this.#clock.at(this.#arrivesAt, () => this.#blocked.push(arrive) === 1 && this.#deliver());
+    return this.#arrivesAt - now;
   }
 
   close(): void {
@@ -95,11 +136,9 @@ export class Stream {
 
   #deliver(): void {
     if (this.#closed) return;
-    if (this.#isBlocked()) {
-      this.#clock.after(retransmitMs, () => this.#deliver());
-      return;
-    }
-    this.#waiting.shift()?.();
+    if (this.#network.isOpen(this.#from, this.#to))
+      while (this.#blocked.length > 0) this.#blocked.shift()?.();
+    else this.#clock.at((this.blockedUntil = this.#clock.now + retransmitMs), () => this.#deliver());
   }
 }
 

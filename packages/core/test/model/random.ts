@@ -23,5 +23,12 @@ export class Random {
   }
 
   /** From 0 to below 1, in place of `Math.random`. */
-  readonly fraction = (): number => this.between(0, 9999) / 10_000;
+  fraction(): number {
+    return (Math.imul(this.#generator.next(), 0x9e3779b1) >>> 0) / 2 ** 32;
+  }
+
+  /** A separate sequence, so that a change in one part of a history does not shift the choices of the others. */
+  fork(): Random {
+    return new Random(this.fraction() * 2 ** 32);
+  }
 }

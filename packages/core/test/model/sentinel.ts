@@ -1,8 +1,11 @@
 import type { ListedReplica, Vote } from '../../src/guard/queries.ts';
 import type { Deployment } from './deployment.ts';
 import { Failover, selectReplica } from './failover.ts';
+import type { Random } from './random.ts';
 import { nodePort } from './redis-node.ts';
-import { Server } from './server.ts';
+import { encodePush } from './resp.ts';
+import { replyOfSentinel } from './sentinel-replies.ts';
+import { Server, type Connection } from './server.ts';
 import { MonitoredNode } from './monitored-node.ts';
 
 export const masterName = 'mymaster';
@@ -23,6 +26,8 @@ interface Peer {
   down: boolean;
   vote: Vote | undefined;
   answeredAt: number;
+  /** When it last replied to a ping. */
+  seenAt: number;
 }
 
 interface Hello {
@@ -32,35 +37,34 @@ interface Hello {
   readonly configEpoch: number;
 }
 
-/** A subscribed client. */
-export type Subscriber = (channel: string, payload: string) => void;
-
 /** Simulates `sentinel.c`: pings, `INFO`, votes and hello messages. Its failovers are in `failover.ts`. */
 export class Sentinel extends Server {
-  /** Counts the restarts. A connection belongs to one process. */
-  process = 1;
   master = 'A';
-  configEpoch = 1;
+  configEpoch: number = this.world.setup.configEpoch ?? 1;
   currentEpoch = 1;
   vote: Vote | undefined;
-  failover: Failover | undefined;
+  override failover: Failover | undefined = undefined;
   /** When the sentinel last began a failover or voted for another leader. Both delay its next failover. */
   triedAt: number = -Infinity;
-  /** The time from the last tick to the next, which `INFO` reveals as `hz`. */
-  tickMs = 0;
+  /** The rate of the timer, which is random for each tick. */
+  hz = 10;
   #odown = false;
   #askedAt = 0;
-  #helloAt = 0;
+  readonly #random: Random = this.world.random.fork();
+  #helloAt = -this.#random.between(0, this.world.timings.helloMs);
   #tickedAt = 0;
   #tiltUntil = 0;
   readonly nodes: Map<string, MonitoredNode> = new Map<string, MonitoredNode>();
   readonly peers: Map<string, Peer> = new Map<string, Peer>();
-  readonly subscribers: Set<Subscriber> = new Set<Subscriber>();
   readonly #files: Configuration[] = [];
 
   constructor(world: Deployment, name: string, host?: string) {
     super(world, name, sentinelPort, host);
-    this.#tickAfter(0);
+    this.#tickAfter(this.#random.between(0, 100));
+  }
+
+  protected execute(connection: Connection, command: readonly string[]): string {
+    return replyOfSentinel(this, connection, command);
   }
 
   get isTilted(): boolean {
@@ -109,15 +113,15 @@ export class Sentinel extends Server {
 
   #publish(channel: string, payload: string): void {
     this.world.trace?.log(this.name, `${channel} ${payload}`);
-    for (const subscriber of [...this.subscribers]) subscriber(channel, payload);
+    for (const { channels, isResp3, send } of this.connections)
+      if (channels?.includes(channel))
+        send(encodePush(['message', channel, payload], isResp3), this.failover);
     this.world.onEvent(this, channel);
   }
 
   override crash(): void {
     super.crash();
-    this.process += 1;
     this.failover = undefined;
-    this.subscribers.clear();
   }
 
   /** An `ageOfFile` above 0 takes the configuration from a backup. */
@@ -138,16 +142,11 @@ export class Sentinel extends Server {
   /** `SENTINEL RESET`. With `to`: `REMOVE` and `MONITOR`, which start at config epoch 0. */
   reset(to: string | undefined): void {
     if (this.state !== 'up') return;
-    this.failover = undefined;
+    this.hasFailed ||= this.failover !== undefined;
     this.peers.clear();
-    this.nodes.clear();
     this.vote = undefined;
-    if (to !== undefined) {
-      this.master = to;
-      this.configEpoch = 0;
-    }
-    this.watch(this.master);
-    this.save();
+    if (to !== undefined) this.configEpoch = 0;
+    this.#monitor(to ?? this.master, []);
     this.announce(to === undefined ? '+reset-master' : '+monitor');
   }
 
@@ -156,12 +155,11 @@ export class Sentinel extends Server {
     if (this.state === 'up' && !this.failover && selectReplica(this)) this.#startFailover(true);
   }
 
-  #tickAfter(minMs: number): void {
-    const { clock, random, timings } = this.world;
-    this.tickMs = random.between(minMs, timings.tickMs);
-    clock.after(this.tickMs, () => {
+  #tickAfter(delayMs: number): void {
+    this.world.clock.after(delayMs, () => {
       if (this.state === 'up') this.#tick();
-      this.#tickAfter(timings.minTickMs);
+      this.hz = 10 + Math.floor(this.#random.fraction() * 10);
+      this.#tickAfter(Math.floor(1000 / this.hz) + 0.1 + this.#random.fraction());
     });
   }
 
@@ -171,23 +169,34 @@ export class Sentinel extends Server {
     this.#tickedAt = this.now;
     const master = this.watchedMaster;
     master.poll(false);
+    if (this.now - this.#helloAt >= helloMs) this.#sayHello();
     if (!this.isTilted) this.#updateMasterState(master.isDown);
+    if (!this.isTilted) this.failover?.advance();
+    if (master !== this.watchedMaster) return;
     for (const one of this.nodes.values())
       if (one !== master) one.poll(this.#odown || this.failover !== undefined);
-    if (this.now - this.#helloAt >= helloMs) this.sayHello();
-    if (!this.isTilted) this.failover?.advance();
+    for (const [name, peer] of this.peers) {
+      const other = this.world.sentinel(name);
+      if (other.state === 'up' && this.reaches(other)) peer.seenAt = this.now;
+    }
   }
 
   #send(to: Sentinel, read: () => void): void {
     this.world.network.send(this.name, to.name, () => to.receive(read));
   }
 
-  sayHello(): void {
+  /** Sends a hello message at the next tick. */
+  forceHello(): void {
+    this.#helloAt = -Infinity;
+  }
+
+  #sayHello(): void {
     this.#helloAt = this.now;
     const { name, currentEpoch, namedMaster, configEpoch } = this;
     const hello: Hello = { from: name, currentEpoch, master: namedMaster, configEpoch };
-    // Hello messages are published through the nodes.
+    // Hello messages are published through the nodes, so they advance the offset of a master.
     const carriers = [...this.nodes.values()].filter(({ node }) => node.state === 'up' && this.reaches(node));
+    for (const one of carriers) one.send(() => one.node.propagate(170));
     for (const other of this.world.sentinels) {
       if (other !== this && carriers.some(({ node }) => other.reaches(node)))
         this.#send(other, () => other.#receiveHello(hello));
@@ -199,7 +208,7 @@ export class Sentinel extends Server {
       this.#addPeer(from);
       this.#publish(
         '+sentinel',
-        `sentinel ${from} ${from} ${sentinelPort} @ ${masterName} ${this.master} ${nodePort}`,
+        `sentinel ${from} ${this.world.sentinel(from).address.host} ${sentinelPort} @ ${masterName} ${this.master} ${nodePort}`,
       );
     }
     this.currentEpoch = Math.max(this.currentEpoch, currentEpoch);
@@ -212,13 +221,20 @@ export class Sentinel extends Server {
   switchTo(master: string): void {
     const from = this.master;
     this.#publish('+switch-master', `${masterName} ${from} ${nodePort} ${master} ${nodePort}`);
-    this.master = master;
-    this.failover = undefined;
     this.#odown = false;
     this.triedAt = -Infinity;
-    const nodes = [...this.nodes.keys(), from, master];
+    this.#monitor(master, [...this.nodes.keys()]);
+    for (const name of this.nodes.keys()) if (name !== master) this.announce('+slave', name);
+  }
+
+  /** Forgets all about the nodes, except when the master's next `INFO` is due. */
+  #monitor(master: string, replicas: readonly string[]): void {
+    const previous = this.watchedMaster;
+    this.master = master;
+    this.failover = undefined;
     this.nodes.clear();
-    this.know(nodes, []);
+    this.watchedMaster.continueFrom(previous);
+    this.know(replicas, []);
   }
 
   castVote({ id, epoch }: Vote): Vote | undefined {
@@ -248,7 +264,7 @@ export class Sentinel extends Server {
   }
 
   #addPeer(name: string): void {
-    this.peers.set(name, { down: false, vote: undefined, answeredAt: -Infinity });
+    this.peers.set(name, { down: false, vote: undefined, answeredAt: -Infinity, seenAt: this.now });
   }
 
   #updateMasterState(down: boolean): void {

@@ -1,12 +1,11 @@
 /** The periods of `sentinel.c`, in milliseconds. The guard's rules depend on them. */
 export const realTimings = {
-  minTickMs: 52,
-  tickMs: 100,
   pingMs: 1000,
   downAfterMs: 30_000,
   infoMs: 10_000,
   eagerInfoMs: 1000,
   helloMs: 2000,
+  reconfigureMs: 10_000,
   askMs: 1000,
   desyncMs: 1000,
   electionMs: 10_000,
@@ -20,11 +19,11 @@ export type Timings = Readonly<typeof realTimings>;
 /** Shorter periods make shorter histories. `eagerInfoMs` stays, since the resolver depends on it. */
 export const shortTimings: Timings = {
   ...realTimings,
-  minTickMs: 100,
   pingMs: 100,
   downAfterMs: 500,
   infoMs: 3000,
   helloMs: 700,
+  reconfigureMs: 2000,
   askMs: 300,
   desyncMs: 300,
   electionMs: 1500,

@@ -10,6 +10,6 @@ export class Trace {
   }
 
   log(who: string, what: string): void {
-    this.lines.push(`${(this.#clock.now / 1000).toFixed(3).padStart(8)}  ${who.padEnd(9)} ${what}`);
+    this.lines.push(`${this.#clock.now.toFixed(2).padStart(9)}  ${who.padEnd(9)} ${what}`);
   }
 }

@@ -1,0 +1,213 @@
+import fc from 'fast-check';
+import type { NodeAddress, Resolver, ResolverOptions } from '../../src/index.ts';
+import type { Topology } from '../../src/topology/state/topology.ts';
+import { ClientProcess, type ProcessSetup } from './client-process.ts';
+import { core, startCore, type Host, type Subject } from './core.ts';
+import { Deployment, type Setup } from './deployment.ts';
+import { ForeignServer } from './foreign-deployment.ts';
+import { InvariantChecker } from './invariants.ts';
+import { judge } from './judge.ts';
+import type { RedisNode } from './redis-node.ts';
+import { ReferenceClient } from './reference-client.ts';
+import { encode } from './resp.ts';
+import { masterName } from './sentinel.ts';
+import type { Server } from './server.ts';
+import { Socket } from './socket.ts';
+import type { Timings } from './timings.ts';
+import { Writer, type WriterSetup } from './writer.ts';
+
+/** What the histories of all kinds that run the whole client have in common. */
+export interface BaseHistory {
+  readonly setup: Setup;
+  readonly process: ProcessSetup;
+  readonly options: Omit<ResolverOptions, 'sentinels'>;
+  readonly writers: readonly WriterSetup[];
+  /** Whether another stream reads from a replica. */
+  readonly hasReader?: boolean;
+  /** Seeds the latencies, the sentinels' ticks and all other small choices. */
+  readonly seed: number;
+}
+
+/** The course of a history, outside the client process. It yields how many milliseconds to wait. */
+export type Script<Result = void> = Generator<number, Result, void>;
+
+export interface RunOptions {
+  readonly subject: Subject;
+  readonly withTrace: boolean;
+}
+
+/** `violation` is the first one, or an exception. */
+export interface Outcome {
+  readonly violation: Error | undefined;
+  readonly trace: readonly string[];
+}
+
+export const between = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
+export const seeds: fc.Arbitrary<number> = fc.noShrink(fc.integer());
+export const switchOn: fc.Arbitrary<'promotion' | 'announcement'> = fc.constantFrom(
+  'promotion',
+  'promotion',
+  'announcement',
+);
+export const nodeOptions: fc.Arbitrary<ResolverOptions['node']> = fc.constantFrom(undefined, undefined, {
+  tls: {},
+});
+export const quietProcesses: fc.Arbitrary<ProcessSetup> = fc.record({
+  busy: fc.constant(0),
+  isPollOrdered: fc.boolean(),
+  splitsReplies: fc.boolean(),
+});
+
+const maxRecoveryMs = 40_000;
+
+/** A simulated deployment, and an application that uses it through core. */
+export class Simulation {
+  readonly world: Deployment;
+  readonly process: ClientProcess;
+  readonly checker: InvariantChecker;
+  readonly writers: readonly Writer[];
+  readonly history: BaseHistory;
+  resolver: Resolver | undefined;
+  /** The result of the resolver's last step. */
+  topology: Topology | undefined;
+  onStep: ((topology: Topology) => void) | undefined;
+  #reference: ReferenceClient | undefined;
+  #error: Error | undefined;
+
+  constructor(history: BaseHistory, timings: Timings, withTrace: boolean) {
+    const world = new Deployment(history.setup, timings, history.seed, withTrace);
+    this.history = history;
+    this.world = world;
+    this.process = new ClientProcess(world.clock, world.random.fork(), world.trace, history.process);
+    this.checker = new InvariantChecker(world.trace, this.process);
+    this.writers = history.writers.map((setup, i) => new Writer(world, 'wxyz'.charAt(i), setup));
+  }
+
+  /** The node that traffic goes to. */
+  get target(): string | undefined {
+    return this.topology?.hold ? undefined : this.topology?.master?.host;
+  }
+
+  /** Runs the script to its end, or to the first violation. */
+  run(script: Script, subject: Subject): Promise<Outcome> {
+    // The event loop drains the microtask queue, which is impossible inside a microtask.
+    return new Promise((resolve) => setImmediate(() => resolve(this.#runNow(script, subject))));
+  }
+
+  #runNow(script: Script, subject: Subject): Outcome {
+    const fail = (error: unknown): void => {
+      this.#error ??= error as Error;
+      this.process.exit();
+    };
+    const resume = (): void => {
+      try {
+        const { done, value } = script.next();
+        if (done || this.checker.violation) this.process.exit();
+        else this.world.clock.after(value, resume);
+      } catch (error) {
+        fail(error);
+      }
+    };
+    const { stackTraceLimit } = Error;
+    if (!this.world.trace) Error.stackTraceLimit = 0;
+    startCore(this.#host(), this.#observed(subject));
+    process.on('unhandledRejection', fail);
+    try {
+      resume();
+      this.process.run();
+    } catch (error) {
+      fail(error);
+    }
+    process.off('unhandledRejection', fail);
+    Error.stackTraceLimit = stackTraceLimit;
+    if (this.#error) this.world.trace?.log('!', this.#error.stack ?? '');
+    return { violation: this.#error ?? this.checker.violation, trace: this.world.trace?.lines ?? [] };
+  }
+
+  /** Creates the resolver and the clients. */
+  startApplication(writers: readonly Writer[] = this.writers): void {
+    this.process.request(() => {
+      const sentinels = this.world.sentinels.map(({ address }) => address);
+      const resolver = core.createResolver({ name: masterName, sentinels, ...this.history.options });
+      this.resolver = resolver;
+      resolver.on(
+        'error',
+        (error) => error.code === 'PROTOCOL_ERROR' && this.checker.threw(error.cause ?? error),
+      );
+      if (this.history.hasReader) {
+        const reader = core.createFailoverStream(resolver, { role: 'replica', reconnect: true });
+        reader.on('error', () => {}).resume();
+        reader.write(encode(['LLEN', 'list']));
+      }
+      const dial = (address: NodeAddress): Socket => new Socket(this.process, this.#serverAt(address), {});
+      for (const writer of this.writers) writer.connect({ resolver, process: this.process, dial });
+      for (const writer of writers) writer.start();
+    });
+  }
+
+  /** Needed to judge the writes after faults of the servers. */
+  startReferenceClient(): void {
+    this.#reference = new ReferenceClient(this.world);
+  }
+
+  /** Returns whether the condition came true in time. */
+  *until(condition: () => boolean, maxMs: number, stepMs = 20): Script<boolean> {
+    for (const end = this.world.clock.now + maxMs; !condition(); yield stepMs)
+      if (this.world.clock.now >= end) return false;
+    return true;
+  }
+
+  /** Whether each writer has used this master since that time. A durable write needs no reply, which can take long. */
+  hasResumed({ runs }: RedisNode, since: number): boolean {
+    const tags = new Set(runs.filter(({ at }) => at >= since).map(({ tag }) => tag));
+    return this.writers.every(({ writes, setup }) =>
+      writes.some(({ tag, reply }) => tags.has(tag) && (reply !== undefined || setup.client === 'durable')),
+    );
+  }
+
+  /** Waits until all writers use the master, and judges their writes. Does nothing if there is no master in the end. */
+  *finish(findMaster: () => string | undefined, since: number = this.world.clock.now): Script {
+    const master = (): RedisNode | undefined => this.world.nodes.find(({ name }) => name === findMaster());
+    const isDone = (node = master()): boolean => node !== undefined && this.hasResumed(node, since);
+    const hasResumed = yield* this.until(isDone, maxRecoveryMs);
+    const last = master();
+    if (last && !hasResumed)
+      this.checker.fail('ends on the master', `not all writers have reached ${last.name}`);
+    if (last) judge(this, last, this.#reference);
+  }
+
+  #serverAt({ host, port }: NodeAddress): Server {
+    const { nodes, sentinels } = this.world;
+    const server = [...nodes, ...sentinels].find(
+      ({ address }) => address.host === host && address.port === port,
+    );
+    if (server) return server;
+    const unknown = new ForeignServer(this.world, host, port);
+    unknown.crash();
+    return unknown;
+  }
+
+  #host(): Host {
+    const connect: Host['connect'] = (options) => {
+      const server = this.#serverAt(options);
+      if (!this.world.misrouted.has(server.name)) return new Socket(this.process, server, options);
+      const foreign = new ForeignServer(this.world, `not ${server.name}`, options.port, options.host);
+      const mayRead = (): boolean => this.topology !== undefined && foreign.isRecognizable(this.topology);
+      return new Socket(this.process, foreign, { ...options, mayRead });
+    };
+    return { process: this.process, random: this.world.random.fork(), connect };
+  }
+
+  #observed(subject: Subject): Subject {
+    const step: Subject['step'] = (before, observation, now) => {
+      // The followers are called after each step.
+      this.checker.checkFollowers(before);
+      const [after, changes] = subject.step(before, observation, now);
+      this.topology = after;
+      this.checker.checkTransition({ before, observation, after, changes, now });
+      this.onStep?.(after);
+      return [after, changes];
+    };
+    return { ...subject, step };
+  }
+}
