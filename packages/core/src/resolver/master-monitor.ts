@@ -112,10 +112,7 @@ export class MasterMonitor {
     this.#stopLagMonitor = monitorEventLoop();
     this.#unsubscribe = source.join({
       name,
-      observe: (observation) =>
-        this.observe(
-          observation.type === 'notice' ? { ...observation, lateMs: maxEventAgeMs() } : observation,
-        ),
+      observe: (observation) => this.observe(observation),
       isMasterUp: () => this.#topology.verified,
       fail: (error) => this.#fail(error),
     });
@@ -279,7 +276,9 @@ export class MasterMonitor {
     const at = now();
     const before = this.#topology;
     const acknowledgedThrough = this.#acknowledgements.through;
-    const [topology, changes] = step(before, observation, at);
+    // The age is read after `at`, so that a stall in between can only make an event seem older.
+    const dated = observation.type === 'notice' ? { ...observation, lateMs: maxEventAgeMs() } : observation;
+    const [topology, changes] = step(before, dated, at);
     this.#topology = topology;
     this.#nodeMonitors.set(pollTargets(topology, at));
     this.#timer.schedule(topology, at);
