@@ -52,6 +52,17 @@ test.each<[string, ObservationAt[], number]>([
     [stage('s1', 'selected', B), isReplicaOf(B, A, 1100)],
     110,
   ],
+  ['nothing is proven while no replica is listed', threeSentinels.map((one) => reports(one, A)), -Infinity],
+  [
+    'after an announcement, only that node counts',
+    [reports('s1', B, 2), reports('s2', B, 2), isReplicaOf(C, A, 1100)],
+    -Infinity,
+  ],
+  [
+    "another master's offsets do not count",
+    [stage('s1', 'selected', C), reportsHistory(C, 'b', 2000, { of: B, before: ['a', 1025] })],
+    102,
+  ],
   ['after the move, the offset of the promotion decides', promotion, 103],
 ])('confirmation by offsets: %s', (_, observations, through) => {
   expect(confirmedThrough(runHistory([...polled, [120, ...observations]]).end, A)).toBe(through);

@@ -1,16 +1,16 @@
 import { sameAddress, type NodeAddress } from '../../address.ts';
 import { maxPolledReplicas } from '../master/discovery.ts';
 import { isReportedDown, replicasOf } from '../replicas/replicas.ts';
-import { activeFailover, isMaster } from '../state/selectors.ts';
+import { activeFailover, announced, isMaster } from '../state/selectors.ts';
 import type { Topology } from '../state/topology.ts';
 import { replicatedThrough } from './offsets.ts';
 
 /* A stream confirms its writes with `WAIT`. For other clients, the resolver compares the offsets of the nodes instead. */
 
-/** The replicas that the failover in progress can promote. */
+/** The nodes that may replace the master. Sentinels no longer list one that they have announced. */
 export function possibleCandidates(topology: Topology): NodeAddress[] {
-  const failover = activeFailover(topology);
-  if (failover) return [failover.candidate];
+  const next = announced(topology, topology.decidedAt)?.address ?? activeFailover(topology)?.candidate;
+  if (next) return [next];
   return replicasOf(topology)
     .filter((replica) => replica.priority > 0 && !isReportedDown(topology, replica))
     .slice(0, maxPolledReplicas);
@@ -24,5 +24,6 @@ export function confirmedThrough(topology: Topology, node: NodeAddress): number 
   const { masterChange: change } = topology;
   if (!isMaster(topology, node))
     return change && sameAddress(change.from, node) ? (change.replicatedThrough ?? Infinity) : -Infinity;
-  return Math.min(...possibleCandidates(topology).map((one) => replicatedThrough(topology, one) ?? Infinity));
+  const times = possibleCandidates(topology).map((one) => replicatedThrough(topology, one) ?? Infinity);
+  return times.length > 0 ? Math.min(...times) : -Infinity;
 }

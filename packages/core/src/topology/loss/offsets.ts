@@ -65,9 +65,9 @@ export function replicatedThrough(topology: Topology, to: NodeAddress): number |
 function offsetReached(topology: Topology, to: NodeAddress): number | undefined {
   const { roles, offsets } = topology;
   const role = roles.get(addressKey(to));
-  if (role?.kind === 'replica') return fitnessOf(topology, to, role) === 'fit' ? role.offset : undefined;
-  if (role?.kind === 'master' && role.history && offsets.id !== undefined)
+  if (role?.kind !== 'unreachable' && role?.history && offsets.id !== undefined)
     return [role.before, role.history].find((history) => history?.id === offsets.id)?.offset;
+  if (role?.kind === 'replica') return fitnessOf(topology, to, role) === 'fit' ? role.offset : undefined;
   // `ROLE` shows no replication ID, and the offset of a promoted node includes its own writes.
   return offsets.candidate && sameAddress(offsets.candidate.address, to)
     ? offsets.candidate.offset
