@@ -32,14 +32,14 @@ export class BackendManager {
 
   /** Returns the backend for an operation that starts now. */
   use(): Backend {
-    if (this.#latest.connection.isClosed) this.#reopen();
+    if (this.#latest.connection.hasEnded) this.#reopen();
     this.#wasUsed = true;
     return this.#latest;
   }
 
   /** Like {@link use}, but leaves the process time to exit after a late backend has failed to connect. */
   useForRead(): Backend {
-    return this.#latest.connection.isClosed && clock.now() < this.#readRetryAt ? this.#latest : this.use();
+    return this.#latest.connection.hasEnded && clock.now() < this.#readRetryAt ? this.#latest : this.use();
   }
 
   /** Keeps the process alive until a late backend is next checked for being idle. */

@@ -61,7 +61,8 @@ export class ProtectedConnection {
   #pending = new PendingOperations();
   #isFlushing = false;
   #timer: NodeJS.Timeout | undefined;
-  #phase: 'running' | 'closing' | 'closed' = 'running';
+  /** Independent of the breaker, whose state `closed` means healthy. */
+  #phase: 'running' | 'ending' | 'ended' = 'running';
 
   constructor(options: ProtectedConnectionOptions, listener: ProtectedConnectionListener) {
     this.#options = options;
@@ -110,7 +111,7 @@ export class ProtectedConnection {
 
   /** Whether commands are being sent to Redis. */
   get isAvailable(): boolean {
-    return this.#breaker.state === 'closed' && !this.isClosed;
+    return this.#breaker.state === 'closed' && !this.hasEnded;
   }
 
   get isIdle(): boolean {
@@ -121,14 +122,14 @@ export class ProtectedConnection {
     return this.#options.journal.size > 0 || this.#lossDetector.hasUncheckedDeletes;
   }
 
-  /** Whether {@link close} was called. */
-  get isDisconnected(): boolean {
-    return this.#phase !== 'running';
+  /** True until {@link close} is called. */
+  get isRunning(): boolean {
+    return this.#phase === 'running';
   }
 
-  /** Whether closing has finished. Until then, commands are accepted. */
-  get isClosed(): boolean {
-    return this.#phase === 'closed';
+  /** Whether {@link close} has finished. Until then, commands are accepted. */
+  get hasEnded(): boolean {
+    return this.#phase === 'ended';
   }
 
   /** Resolves with the reply or a {@link Failure}. Never rejects. */
@@ -223,7 +224,7 @@ export class ProtectedConnection {
    * the connection closes after them, in the background.
    */
   async close(): Promise<void> {
-    this.#phase = 'closing';
+    this.#phase = 'ending';
     const started = this.#pending;
     const later = (this.#pending = new PendingOperations());
     await started.untilIdle();
@@ -232,7 +233,7 @@ export class ProtectedConnection {
       clock.setImmediate(() => void this.close());
       return;
     }
-    this.#phase = 'closed';
+    this.#phase = 'ended';
     this.#attempt++;
     clock.clearTimeout(this.#timer);
     this.#unfollow?.();
@@ -290,7 +291,7 @@ export class ProtectedConnection {
   }
 
   #dispatch(input: BreakerInput, now: number = clock.now()): void {
-    if (this.isClosed) return;
+    if (this.hasEnded) return;
     const before = this.#breaker;
     this.#breaker = step(before, input, now, this.#options.breaker);
     if (this.#breaker === before) return;
@@ -328,7 +329,7 @@ export class ProtectedConnection {
   #schedule(): void {
     clock.clearTimeout(this.#timer);
     const breaker = this.#breaker;
-    if (this.isClosed) return;
+    if (this.hasEnded) return;
     if (this.hasPendingInvalidations) this.#listener.pending();
     if (breaker.state === 'open' && breaker.retryAt < Infinity) {
       const delayMs = Math.max(1, Math.ceil(breaker.retryAt - clock.now()));

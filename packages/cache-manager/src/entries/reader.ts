@@ -168,7 +168,7 @@ export class EntryReader {
   }
 
   get #memory(): Memory | undefined {
-    return this.#options.connection.isDisconnected ? undefined : this.#options.memory;
+    return this.#options.connection.isRunning ? this.#options.memory : undefined;
   }
 
   /** With `throwOnErrors`, the application wants an error instead of a value that may be outdated. */

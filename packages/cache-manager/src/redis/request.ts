@@ -17,10 +17,12 @@ export interface Request extends Indexed {
   readonly command: Command | readonly Command[];
   readonly timeoutMs: number;
   readonly burst: Burst;
+  /** Sent ahead of the waiting requests, and while the breaker holds them. For the commands of a recovery. */
   readonly isUrgent: boolean;
   readonly resolve: (reply: unknown) => void;
   readonly reject: (error: unknown) => void;
   wasSent: boolean;
+  /** Whether it has been resent after an `IN_DOUBT` error. A second one is passed to the caller. */
   wasInDoubt: boolean;
   /**
    * The first reply to a write that is being resent. The caller gets this reply, because a second `UNLINK`
