@@ -2,6 +2,9 @@ import { createHook } from 'node:async_hooks';
 import { eventually } from '@switchmaster/testing';
 import { afterAll, beforeEach, expect } from 'vitest';
 
+/** Longer than the tests' command timeouts of 20 s, whose timers may run out after a client has closed. */
+const timeoutMs = 45_000;
+
 /** Fails any test of the calling file that leaks a socket or timer created by the package, including unref'd ones. */
 export function assertNoLeaksOf(packageFolder: string): void {
   const made = new Map<Resource, Error>();
@@ -19,7 +22,7 @@ export function assertNoLeaksOf(packageFolder: string): void {
     [...made].flatMap(([resource, where]) => (isOpen(resource) ? createdBy(packageFolder, where) : []));
   const check = async (): Promise<void> => {
     try {
-      await eventually(() => expect(leaks().join('\n')).toBe(''));
+      await eventually(() => expect(leaks().join('\n')).toBe(''), { timeoutMs });
     } finally {
       // Only the leaking test should fail.
       made.clear();

@@ -1,4 +1,5 @@
 import { createResolver, type Resolver } from '@switchmaster/core';
+import { assertNoLeaksOf } from '@switchmaster/test-support/leaks';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { CACHE_MANAGER, CACHE_MODULE_OPTIONS, CacheModule } from '@nestjs/cache-manager';
 import { Test } from '@nestjs/testing';
@@ -11,6 +12,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, 
 import { createLegacyStore, createStore, SwitchmasterStore } from '../src/index.ts';
 import { clientKinds, longTimeouts, type TestClient } from './clients.ts';
 import 'reflect-metadata';
+
+assertNoLeaksOf('cache-manager');
 
 let cluster: Cluster;
 let resolver: Resolver;

@@ -1,4 +1,5 @@
 import { createResolver, type Resolver, type SwitchmasterError } from '@switchmaster/core';
+import { assertNoLeaksOf } from '@switchmaster/test-support/leaks';
 import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, startProxy, type Cluster } from '@switchmaster/testing';
 import KeyvRedis from '@keyv/redis';
@@ -13,6 +14,8 @@ import { createClient as createClient5 } from 'redis5';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, SwitchmasterStore, type CacheClient, type StoreOptions } from '../src/index.ts';
 import { clientKinds, longTimeouts } from './clients.ts';
+
+assertNoLeaksOf('cache-manager');
 
 let cluster: Cluster;
 let resolver: Resolver;
@@ -174,7 +177,7 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
 
   it('after disconnect(), reads and writes work and the client stays connected', async () => {
     const client = await connect();
-    const keyv = createStore({ client, ...longTimeouts });
+    const keyv = autoDisconnect(createStore({ client, ...longTimeouts }));
     await (keyv.store as SwitchmasterStore).ready({ signal: AbortSignal.timeout(20_000) });
     await keyv.set('a', 1);
     await Promise.all([keyv.disconnect(), keyv.disconnect()]);

@@ -108,4 +108,5 @@ it('while the breaker is open, listings are reported, and throwOnErrors serves n
     await expect(throwingStore.keys()).rejects.toThrow('may be incomplete');
     await expect(throwingStore.get('a')).rejects.toThrow('GET was not sent');
   });
+  await until(() => store.state === 'closed' && throwingStore.state === 'closed');
 });

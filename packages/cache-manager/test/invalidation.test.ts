@@ -9,6 +9,7 @@ import {
   type ClusterNode,
 } from '@switchmaster/testing';
 import { createResolver } from '@switchmaster/core';
+import { assertNoLeaksOf } from '@switchmaster/test-support/leaks';
 import { createClient } from 'redis';
 import {
   afterAll,
@@ -25,6 +26,8 @@ import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
 import { connectionOf } from '../src/redis/client.ts';
 import { longTimeouts } from './clients.ts';
 import { withoutNodeRedis } from './without-node-redis.ts';
+
+assertNoLeaksOf('cache-manager');
 
 let cluster: Cluster;
 let master: ClusterNode;

@@ -1,3 +1,4 @@
+import { assertNoLeaksOf } from '@switchmaster/test-support/leaks';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { createKeyv } from '@keyv/redis';
 import { createCache, type Cache } from 'cache-manager';
@@ -5,6 +6,8 @@ import { Redis } from 'ioredis';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { createStore, type StoreOptions } from '../src/index.ts';
 import { longTimeouts } from './clients.ts';
+
+assertNoLeaksOf('cache-manager');
 
 let cluster: Cluster;
 let redis: Redis;

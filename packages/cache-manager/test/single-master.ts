@@ -1,9 +1,13 @@
+import { assertNoLeaksOf } from '@switchmaster/test-support/leaks';
 import { startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { afterAll, beforeAll, beforeEach, onTestFinished, vi } from 'vitest';
 import type { StoreOptions } from '../src/index.ts';
 import { longTimeouts } from './clients.ts';
 
-/** A master that the tests of a file share. It never fails over, and is empty at the start of each test. */
+/**
+ * A master that the tests of a file share. It never fails over, and is empty at the start of each test. A test fails if
+ * its stores leak a timer or a socket.
+ */
 export class SingleMaster {
   cluster!: Cluster;
   node!: ClusterNode;
@@ -11,18 +15,20 @@ export class SingleMaster {
   warnings: string[] = [];
 
   constructor() {
+    assertNoLeaksOf('cache-manager');
     beforeAll(async () => {
       this.cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
       this.node = await this.cluster.master();
     });
     afterAll(() => this.cluster.stop());
-    beforeEach(async () => {
+    beforeEach(async (context) => {
       await this.node.command('FLUSHALL');
       this.warnings = [];
       const warn = vi
         .spyOn(process, 'emitWarning')
         .mockImplementation((text) => void this.warnings.push(String(text)));
-      return () => warn.mockRestore();
+      // Runs after the test's own cleanup, in which a store may still warn.
+      context.onTestFinished(() => warn.mockRestore());
     });
   }
 

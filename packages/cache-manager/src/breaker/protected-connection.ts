@@ -61,6 +61,7 @@ export class ProtectedConnection {
   #pending = new PendingOperations();
   #isFlushing = false;
   #timer: NodeJS.Timeout | undefined;
+  #refusalTimer: NodeJS.Timeout | undefined;
   /** Independent of the breaker, whose state `closed` means healthy. */
   #phase: 'running' | 'ending' | 'ended' = 'running';
 
@@ -203,7 +204,9 @@ export class ProtectedConnection {
     const result = this.#isWritable ? await this.#replayer.replay() : undefined;
     // Do not repeat refused deletes for each further write that is refused.
     if (result === 'refused')
-      await new Promise((resolve) => clock.setTimeout(resolve, this.#options.breaker.retryMs).unref());
+      await new Promise((resolve) => {
+        this.#refusalTimer = clock.setTimeout(resolve, this.#options.breaker.retryMs).unref();
+      });
     this.#isFlushing = false;
     if (result === 'failed') this.#dispatch('failure');
     this.#schedule();
@@ -236,6 +239,7 @@ export class ProtectedConnection {
     this.#phase = 'ended';
     this.#attempt++;
     clock.clearTimeout(this.#timer);
+    clock.clearTimeout(this.#refusalTimer);
     this.#unfollow?.();
     this.#lossDetector.close();
     this.queue.close();
