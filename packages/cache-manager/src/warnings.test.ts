@@ -44,6 +44,8 @@ it.each<[version: 5 | 6, StoreOptions, ofKeyvs: (string | undefined)[], result: 
   [5, { layout: 'json' }, ['a', 'b'], 'b', []],
   [6, { namespace: 'a' }, [undefined], 'a', []],
   [6, {}, ['a'], 'a', []],
+  [6, {}, [undefined, 'b'], 'b', []],
+  [6, {}, ['keyv', 'b'], 'b', []],
 ])(
   'on Keyv %i, a store with %j under %j uses %s, and warns about %j',
   async (version, options, ofKeyvs, result, replaced) => {

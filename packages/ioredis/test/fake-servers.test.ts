@@ -28,6 +28,20 @@ describe.each(libraries)('%s', (_, client) => {
     await eventually(() => expect([sentinel.connections, master.connections]).toEqual([0, 0]));
   });
 
+  test('a password that is changed on an ended client does not affect the clients that share its resolver', async () => {
+    await using node = await startFakeNode({ password: 'secret' });
+    await using own = await startFakeSentinel({ master: node });
+    const redis = track(createRedis({ name: 'mymaster', sentinels: [own] }, { client, password: 'secret' }));
+    const ended = track(redis.duplicate());
+    await Promise.all([redis.ping(), ended.ping()]);
+    ended.disconnect();
+    await eventually(() => expect(ended.status).toBe('end'));
+    ended.options.password = 'wrong';
+    const later = track(redis.duplicate({ retryStrategy: () => null }));
+    expect(await later.ping()).toBe('PONG');
+    expect(node.received.filter(({ text }) => text.includes('wrong'))).toEqual([]);
+  });
+
   test('maintenance notifications are requested only if the user enables them', async () => {
     await using resolver = createResolver(options);
     await track(createRedis(resolver, { client })).ping();

@@ -103,3 +103,12 @@ test('rejects calls after close()', async () => {
   expect(() => resolver.follow({ hold() {}, move() {}, release() {} })).toThrow('closed');
   expect(() => resolver.move()).toThrow('closed');
 });
+
+test('emits no event after close()', async () => {
+  const resolver = createFake();
+  const phases: string[] = [];
+  resolver.on('topology', ({ phase }) => phases.push(phase));
+  await resolver.close();
+  resolver.setTopology({ minority: true });
+  expect(phases).toEqual(['closed']);
+});
