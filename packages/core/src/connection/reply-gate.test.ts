@@ -16,7 +16,7 @@ function createResolver() {
     safeUntil: Infinity,
     confirmUntil: -Infinity,
     confirmedThrough: -Infinity,
-    topology: { master, phase: 'following' },
+    topology: { master, phase: 'following', configEpoch: 1 },
     listeners,
     on(event: string, listener: () => void) {
       if (event === 'topology') listeners.add(listener);
@@ -93,6 +93,11 @@ test.each([
   ['the replicas have it', { confirmedThrough: Infinity }, true],
   ['the failover is aborted', { confirmUntil: -Infinity }, true],
   ['the next master has it', { topology: {}, confirmUntil: -Infinity, confirmedThrough: Infinity }, true],
+  [
+    'the master has returned after two failovers',
+    { topology: { master, configEpoch: 3 }, confirmUntil: -Infinity },
+    false,
+  ],
   ['the next master may lack it', { topology: {}, confirmUntil: -Infinity }, false],
 ])('after the first event, confirmWrite() waits until %s', async (_, change, isConfirmed) => {
   const resolver = createResolver();

@@ -49,6 +49,11 @@ export class ReplyGate {
     this.#onProgress = onProgress;
   }
 
+  /** Whether a failover is in progress, or has only just ended. */
+  get isConfirming(): boolean {
+    return this.#confirmingUntil !== undefined;
+  }
+
   /** Whether the next master will have a write whose reply was read at `readAt`. */
   passes(readAt: number): boolean {
     if (!this.#isClosed) this.#updateConfirming();

@@ -24,6 +24,8 @@ export class ResultGate {
   readonly #isReplaced: () => boolean;
   readonly #replies: ReplyGate;
   readonly #pending = new Queue<PendingResult>();
+  /** The config epoch in which the pending results began to wait for a failover. */
+  #configEpoch = Infinity;
   #stopListening: (() => void) | undefined;
 
   constructor(resolver: Resolver, master: NodeAddress, isReplaced: () => boolean) {
@@ -47,19 +49,24 @@ export class ResultGate {
   #flush(): void {
     const isReplaced = this.#isReplaced();
     if (isReplaced) this.#replies.close();
+    // After a stall through two failovers, the same node can be the master again, with the data of another.
+    const wasReplaced = !isReplaced && this.#resolver.topology.configEpoch > this.#configEpoch;
     for (let next = this.#pending.peek(); next; next = this.#pending.peek()) {
-      const isSafe = this.#replies.passes(next.readAt);
+      const isSafe = !wasReplaced && this.#replies.passes(next.readAt);
       // The check can start a hold, whose `topology` event has then decided this result.
       if (this.#pending.peek() !== next) continue;
-      if (!isSafe && !isReplaced) return this.#listen();
+      if (!isSafe && !isReplaced && !wasReplaced) return this.#listen();
       this.#pending.shift();
       next.decide(isSafe);
     }
+    this.#configEpoch = Infinity;
     this.#stopListening?.();
     this.#stopListening = undefined;
   }
 
   #listen(): void {
+    if (this.#replies.isConfirming)
+      this.#configEpoch = Math.min(this.#configEpoch, this.#resolver.topology.configEpoch);
     if (this.#stopListening) return;
     const releaseProcess = keepProcessAlive();
     const unsubscribe = this.#resolver.on('topology', () => this.#flush());
