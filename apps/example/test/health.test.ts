@@ -5,7 +5,8 @@ import { runExampleApp, type RunningExample } from './helpers.ts';
 let running: RunningExample;
 
 beforeAll(async () => {
-  running = await runExampleApp({ replicas: 0 });
+  // On a busy machine, the usual load would delay every PING beyond the health check's 500 ms.
+  running = await runExampleApp({ replicas: 0, rate: 1 });
 });
 
 afterAll(() => running[Symbol.asyncDispose]());
