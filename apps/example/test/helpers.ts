@@ -25,7 +25,7 @@ export interface RunningExample extends AsyncDisposable {
 
 /** Starts the example. Disposing of it checks for leaked handles. */
 export async function runExampleApp(
-  options: Partial<Pick<ExampleOptions, 'replicas' | 'downAfterMs' | 'rate'>>,
+  options: Pick<ExampleOptions, 'replicas' | 'downAfterMs'> & { readonly rate?: number },
 ): Promise<RunningExample> {
   const before = snapshotHandles();
   const common = { host: '127.0.0.1', port: 0, rate: ratePerSecond, baselines: false };
