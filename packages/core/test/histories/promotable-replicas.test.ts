@@ -76,6 +76,11 @@ test.each<[string, ObservationAt[], number]>([
     ],
     2,
   ],
+  [
+    'a node that is listed by name is not the online replica with the same port',
+    [...allList(listed({ host: 'redis-0', port: 6379 }, excluded), listed(C)), lists(A, C)],
+    1,
+  ],
   ['the promotion has disconnected the candidate', [stage('s1', 'waiting', B), ...promotionOfB], 2],
   ['the same, before the selection is read', [publishes('s1', { kind: 'begun' }), ...promotionOfB], 2],
   ['the same, after an abort', [stage('s1', 'waiting', B), ...promotionOfB, aborted('s1')], 1],
