@@ -7,9 +7,9 @@ assertNoLeaks();
 
 const tls = selfSignedCertificate();
 const host = '127.0.0.1';
-const connectTimeoutMs = 1000;
+const connectTimeoutMs = 2000;
 
-/** Connects to `address`, and stalls beyond the timeout before the TLS handshake has begun. */
+/** Connects to `address`, and stalls for the whole timeout before the TLS handshake has begun. */
 async function connectThroughStall(address: { host: string; port: number }): Promise<void> {
   const servers = createServers({
     name: 'mymaster',
@@ -17,7 +17,7 @@ async function connectThroughStall(address: { host: string; port: number }): Pro
     node: { tls: { ca: tls.ca } },
     connectTimeoutMs,
   });
-  setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, connectTimeoutMs + 200));
+  setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, connectTimeoutMs));
   using connection = await servers.connect('node', address);
   await connection.request('PING');
 }

@@ -1,7 +1,7 @@
 import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'node:net';
 import { connect as connectTls, TLSSocket, type ConnectionOptions } from 'node:tls';
 import { addressKey, formatAddress, type NodeAddress, type ServerKind } from '../address.ts';
-import { deadline, now } from '../clock.ts';
+import { deadline } from '../clock.ts';
 import { markTransient, SwitchmasterError, toSentence } from '../errors.ts';
 import { lookupHost, LookupTimeoutError } from './lookup.ts';
 import { CommandFallbacks } from './command-fallbacks.ts';
@@ -129,16 +129,12 @@ export function dial(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
 
 function ignore(): void {}
 
-/** A timer that is this late has expired during an event-loop stall. */
-const stallMs = 100;
-
-/** A connection makes no progress during a stall, so a timeout that has expired in one starts once more. */
+/**
+ * A connection makes no progress during an event-loop stall. The timeout therefore runs as two halves, of which one stall
+ * can use up only one.
+ */
 function connectDeadline(timeoutMs: number, onExpired: () => void): () => void {
-  const dueAt = now() + timeoutMs;
-  let cancel = deadline(timeoutMs, () => {
-    if (now() < dueAt + stallMs) onExpired();
-    else cancel = deadline(timeoutMs, onExpired);
-  });
+  let cancel = deadline(timeoutMs / 2, () => (cancel = deadline(timeoutMs / 2, onExpired)));
   return () => cancel();
 }
 
