@@ -63,15 +63,16 @@ test('a stall also extends the wait for the selection by a distant leader', () =
 
 test.each<[stalls: Stalls, at: number]>([
   [[], 300],
-  [[[160, 310]], 450],
+  [[[160, 310]], 430],
   [
     [
       [50, 100],
       [200, 250],
     ],
-    400,
+    360,
   ],
-])('with the stalls %j, discovery waits for a distant sentinel until %i ms', (stalls, at) => {
+  [Array.from({ length: 100 }, (_, index) => [50 * index, 50 * index + 50]), 750],
+])('discovery does not count stalls: %#', (stalls, at) => {
   const history: History = [[0, ...threeSentinels.map(connecting), connected('s1'), reports('s1', A)]];
   expect(timedOutAt(history, stalls, ({ master }) => !master, isMaster(A))).toBe(at);
 });

@@ -15,14 +15,16 @@ function heartbeatMs({ master }: Topology): number {
  */
 export function discountStall(topology: Topology, now: number): Topology {
   const gapMs = now - topology.decidedAt;
-  if (!canTimeOut(topology) || gapMs <= 2 * heartbeatMs(topology)) return { ...topology, decidedAt: now };
+  const stallMs = gapMs - 2 * heartbeatMs(topology);
+  if (!canTimeOut(topology) || stallMs <= 0) return { ...topology, decidedAt: now };
   const holdCauses = topology.holdCauses.map((cause) =>
     cause.until > topology.decidedAt
       ? { ...cause, since: cause.since + gapMs, until: cause.until + gapMs }
       : cause,
   );
+  // Part of each gap counts, so that discovery also ends in a process that is always busy.
   const firstReportAt = isDiscovering(topology)
-    ? (topology.firstReportAt ?? 0) + gapMs
+    ? (topology.firstReportAt ?? 0) + stallMs
     : topology.firstReportAt;
   const hold = topology.hold && { ...topology.hold, reportAt: topology.hold.reportAt + gapMs };
   const failoverStart = topology.failoverStart && {
