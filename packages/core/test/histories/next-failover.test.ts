@@ -10,6 +10,8 @@ import {
   isMaster,
   keyOf,
   lost,
+  promoted,
+  promotedChanges,
   publishes,
   queryFails,
   reports,
@@ -86,6 +88,14 @@ cases('after a stall through two failovers, traffic', [
     settings: { holdTimeoutMs: undefined },
     history: bothRead,
     actions: [start, '5010 move A→B announcement'],
+  },
+]);
+
+cases('without a stall, traffic', [
+  {
+    title: 'does not wait for a sentinel that hangs after it has begun a rival failover',
+    history: [...settled, [90, publishes('s2', { kind: 'begun' })], ...promoted.slice(1)],
+    actions: promotedChanges,
   },
 ]);
 

@@ -26,11 +26,13 @@ export function recordLastEvent(
 export function awaitedSentinels(topology: Topology, to: NodeAddress): string[] {
   // With holds disabled, waiting would send writes to the old master.
   if (!areHoldsEnabled(topology)) return [];
+  // The last move has accounted for the events before it, and no failover of a node begins before its selection.
+  const { failover, movedAt = -Infinity } = topology;
+  const selectedAt = failover && sameAddress(failover.candidate, to) ? failover.selectedAt : undefined;
+  const knownThrough = Math.max(movedAt, selectedAt ?? -Infinity);
   return [...topology.sentinels].flatMap(([key, { lastEvent, report, error }]) => {
     if (lastEvent === undefined || error || isAbout(lastEvent.notice, to)) return [];
-    // The last move has accounted for the events before it.
-    const knownThrough = Math.max(report?.askedAt ?? -Infinity, topology.movedAt ?? -Infinity);
-    return knownThrough >= lastEvent.readAt ? [] : [key];
+    return Math.max(knownThrough, report?.askedAt ?? -Infinity) >= lastEvent.readAt ? [] : [key];
   });
 }
 
