@@ -111,6 +111,22 @@ test.each([
   await expect.poll(() => onResult.mock.calls).toEqual([[isConfirmed]]);
 });
 
+test.each([
+  ['the offsets', 2, true],
+  ['too low an offset', 1, false],
+  ['a lack of permissions', Infinity, false],
+])('after the move, a reply that was never checked, with %s', async (_, ms, passes) => {
+  const resolver = createResolver();
+  const gate = new ReplyGate(resolver, master, () => {});
+  await fullPoll();
+  const at = polledThrough();
+  resolver.confirmUntil = Infinity;
+  gate.passes(at);
+  gate.close();
+  resolver.confirmedThrough = at + ms;
+  expect(gate.passes(at + 1)).toBe(passes);
+});
+
 test('a confirmation that has timed out ends only after the events are read', async () => {
   const resolver = createResolver();
   const gate = new ReplyGate(resolver, master, () => {});

@@ -57,14 +57,14 @@ export class ReplyGate {
   /** Whether the next master will have a write whose reply was read at `readAt`. */
   passes(readAt: number): boolean {
     if (!this.#isClosed) this.#updateConfirming();
-    if (!this.#precedesPromotion(readAt)) return false;
+    if (!this.#precedesPromotion(readAt)) return this.#isClosed && this.#isReplicated(readAt);
     if (this.#confirmingUntil === undefined || readAt < confirmedThroughOf(this.#resolver, this.#master))
       return true;
     if (!this.#isClosed) this.#scheduleRecheck();
     return false;
   }
 
-  /** Call this when the master has been replaced. {@link passes} then returns `false` for all later replies. */
+  /** Call this when the master has been replaced. Only replies that have passed, or that the new master has, pass then. */
   close(): void {
     this.#isClosed = true;
   }
@@ -77,6 +77,12 @@ export class ReplyGate {
     if (verdict === 'needs-poll') advancePollClock(this.#onProgress);
     else keepPollClockRecent(readAt);
     return verdict === 'safe';
+  }
+
+  /** Whether offsets prove it, which also decides the replies that were queued behind an unconfirmed one. */
+  #isReplicated(readAt: number): boolean {
+    const through = this.isConfirming ? confirmedThroughOf(this.#resolver, this.#master) : -Infinity;
+    return readAt < through && through !== Infinity;
   }
 
   #updateConfirming(): void {

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import type { NodeAddress } from '../../src/address.ts';
+import { nextHoldAt } from '../../src/topology/holds/hold-causes.ts';
 import { confirmedThrough } from '../../src/topology/loss/confirmation.ts';
 import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
 import {
@@ -7,9 +9,11 @@ import {
   C,
   aborted,
   isDown,
-  isReplicaOf,
+  inSync,
+  isRefused,
   letter,
   listed,
+  lists,
   publishes,
   reports,
   reportsHistory,
@@ -22,6 +26,8 @@ import {
 } from './history.ts';
 
 const confirms: ObservationAt = () => ({ type: 'confirms-by-offsets' });
+const reached = (replica: NodeAddress, offset: number): ObservationAt =>
+  reportsHistory(replica, 'a', offset, { of: A });
 const begun: History = [
   ...settled,
   [10, ...threeSentinels.map((one) => reports(one, A, 1, { replicas: [listed(B), listed(C)] }))],
@@ -43,19 +49,20 @@ const promotion = [
 ];
 
 test.each<[string, ObservationAt[], number]>([
-  ['the slower replica decides', [isReplicaOf(B, A, 1100), isReplicaOf(C, A, 1025)], 102],
-  ['a replica that has not replied proves nothing', [isReplicaOf(B, A, 1100)], -Infinity],
-  ['nor does an unreachable one', [isReplicaOf(B, A, 1100), isDown(C)], -Infinity],
-  ['nor does one without a link', [isReplicaOf(B, A, 1100), isReplicaOf(C, A, 1100, false)], -Infinity],
+  ['the slower replica decides', [reached(B, 1100), reached(C, 1025)], 102],
+  ['a replica that has not replied proves nothing', [reached(B, 1100)], -Infinity],
+  ['nor does an unreachable one', [reached(B, 1100), isDown(C)], -Infinity],
   [
-    'after the selection, only the candidate counts',
-    [stage('s1', 'selected', B), isReplicaOf(B, A, 1100)],
-    110,
+    'nor is anything proven while a replica is not announced',
+    [reached(B, 1100), reached(C, 1100), lists(A, B, C, { host: '10.0.0.4', port: 6379 })],
+    -Infinity,
   ],
+  ['without INFO, the time alone decides', [isRefused('node', 'INFO replication')], Infinity],
+  ['after the selection, only the candidate counts', [stage('s1', 'selected', B), reached(B, 1100)], 110],
   ['nothing is proven while no replica is listed', threeSentinels.map((one) => reports(one, A)), -Infinity],
   [
     'after an announcement, only that node counts',
-    [reports('s1', B, 2), reports('s2', B, 2), isReplicaOf(C, A, 1100)],
+    [reports('s1', B, 2), reports('s2', B, 2), reached(C, 1100)],
     -Infinity,
   ],
   [
@@ -84,4 +91,17 @@ test.each<[string, History, string]>([
       .toSorted()
       .join(''),
   ).toBe(nodes);
+});
+
+test('the hold begins two round trips earlier, so that the offset after the last write can be polled', () => {
+  const distant: ObservationAt = (askedAt) => ({
+    type: 'role',
+    address: A,
+    askedAt,
+    roundTripMs: 10,
+    role: { kind: 'master', offset: 900 },
+  });
+  const holdAt = (...observations: ObservationAt[]): number =>
+    nextHoldAt(runHistory([...inSync, [105, ...observations]]).end);
+  expect([holdAt(distant), holdAt(distant, confirms)]).toEqual([180, 160]);
 });

@@ -1,26 +1,29 @@
 import { sameAddress, type NodeAddress } from '../../address.ts';
 import { maxPolledReplicas } from '../master/discovery.ts';
+import { countUnknownReplicas } from '../replicas/replica-fitness.ts';
 import { isReportedDown, replicasOf } from '../replicas/replicas.ts';
-import { activeFailover, announced, isMaster } from '../state/selectors.ts';
+import { activeFailover, announced, isMaster, lacksNodeInfo } from '../state/selectors.ts';
 import type { Topology } from '../state/topology.ts';
 import { replicatedThrough } from './offsets.ts';
 
 /* A stream confirms its writes with `WAIT`. For other clients, the resolver compares the offsets of the nodes instead. */
 
-/** The nodes that may replace the master. Sentinels no longer list one that they have announced. */
+/** The nodes that may replace the master. Empty if they are not all known, or too many to poll. */
 export function possibleCandidates(topology: Topology): NodeAddress[] {
+  // Sentinels no longer list a node that they have announced.
   const next = announced(topology, topology.decidedAt)?.address ?? activeFailover(topology)?.candidate;
   if (next) return [next];
-  return replicasOf(topology)
-    .filter((replica) => replica.priority > 0 && !isReportedDown(topology, replica))
-    .slice(0, maxPolledReplicas);
+  const replicas = replicasOf(topology);
+  if (replicas.length > maxPolledReplicas || countUnknownReplicas(topology, replicas) > 0) return [];
+  return replicas.filter((replica) => replica.priority > 0 && !isReportedDown(topology, replica));
 }
 
 /**
  * The successor of the master `node` has every write that it acknowledged before the returned time. If the user may not
- * read offsets, that is assumed.
+ * read offsets, that is assumed, and the result is `Infinity`.
  */
 export function confirmedThrough(topology: Topology, node: NodeAddress): number {
+  if (lacksNodeInfo(topology)) return Infinity;
   const { masterChange: change } = topology;
   if (!isMaster(topology, node))
     return change && sameAddress(change.from, node) ? (change.replicatedThrough ?? Infinity) : -Infinity;

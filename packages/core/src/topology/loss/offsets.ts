@@ -62,12 +62,10 @@ export function replicatedThrough(topology: Topology, to: NodeAddress): number |
 }
 
 /** How far `to` got in the master's replication stream. */
-function offsetReached(topology: Topology, to: NodeAddress): number | undefined {
-  const { roles, offsets } = topology;
+function offsetReached({ roles, offsets }: Topology, to: NodeAddress): number | undefined {
   const role = roles.get(addressKey(to));
   if (role?.kind !== 'unreachable' && role?.history && offsets.id !== undefined)
     return [role.before, role.history].find((history) => history?.id === offsets.id)?.offset;
-  if (role?.kind === 'replica') return fitnessOf(topology, to, role) === 'fit' ? role.offset : undefined;
   // `ROLE` shows no replication ID, and the offset of a promoted node includes its own writes.
   return offsets.candidate && sameAddress(offsets.candidate.address, to)
     ? offsets.candidate.offset
