@@ -99,6 +99,14 @@ cases('without a stall, traffic', [
   },
 ]);
 
+test('a failover back to the current master needs no confirmation once it has a candidate', () => {
+  const { end } = runHistory([
+    ...settled,
+    [5000, publishes('s2', { kind: 'begun' }), stage('s2', 'promoted', A)],
+  ]);
+  expect(confirmUntil(end)).toBe(-Infinity);
+});
+
 test('the move requests the report for which it waits', () => {
   const [, changes] = step(runHistory(bothRead).end, { type: 'tick' }, 5011);
   expect(changes).toEqual([{ type: 'ask', sentinel: keyOf('s2') }]);

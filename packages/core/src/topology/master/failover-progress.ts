@@ -126,7 +126,8 @@ function recordFailover(
   now: number,
   lateMs: number,
 ): Topology {
-  if (isMaster(topology, candidate)) return topology;
+  if (isMaster(topology, candidate))
+    return topology.failoverStart?.leader === leader ? { ...topology, failoverStart: undefined } : topology;
   const known = topology.failover;
   const same = known?.leader === leader && sameAddress(known.candidate, candidate);
   const failover: Failover = {
