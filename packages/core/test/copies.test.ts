@@ -120,9 +120,12 @@ describe('the contract between copies', () => {
     const older = without(current, contract.safeUntilBrand, contract.confirmUntilBrand);
     contract.safeUntilOf(older);
     expect([older, older].map(contract.confirmUntilOf)).toEqual([-Infinity, -Infinity]);
+    const lacksOffsets = without(current, contract.confirmedThroughBrand);
+    expect(contract.confirmedThroughOf(lacksOffsets, { host: 'master', port: 6379 })).toBe(Infinity);
     expect(contract.nodeDefaultsOf(without(set, contract.nodeDefaultsBrand))).toEqual({});
     expect(warnings).toEqual([
       expect.stringContaining('if the process stalls'),
+      expect.stringContaining('replicas do not confirm writes'),
       expect.stringContaining('replicas do not confirm writes'),
       expect.stringContaining('`node.tls`'),
     ]);

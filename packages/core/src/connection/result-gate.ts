@@ -5,10 +5,9 @@ import type { Resolver } from '../resolver/types.ts';
 import { ReplyGate } from './reply-gate.ts';
 
 /*
- * An old master keeps acknowledging writes after a replica has been promoted, and those writes are lost. A factory's
- * client has no byte stream, so the reply check is applied to the results of its calls instead. A result counts as safe
- * only if it arrived before any promotion can have happened. Otherwise it waits, and so do all results behind it, until
- * it passes the check or the master is replaced.
+ * An old master keeps acknowledging writes that its successor lacks, and those writes are lost. A factory's client and
+ * one that calls `confirmWrite()` have no failover stream, so their results are checked instead. A result waits, and so
+ * do all results behind it, until it passes the `ReplyGate` or the master is replaced.
  */
 
 interface PendingResult {
@@ -79,7 +78,7 @@ export class ResultGate {
 
 /**
  * For clients that use {@link Resolver.follow}: call this when the reply to a write arrives from `address`, before you pass
- * it on. It resolves to `false` if that master may have been replaced before it ran the write. Treat the write like one
+ * it on. It resolves to `false` if that master was replaced, and the new one may lack the write. Treat the write like one
  * that was in flight at a crash then: resend it or reject it.
  *
  * @example

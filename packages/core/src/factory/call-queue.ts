@@ -239,6 +239,6 @@ function invoke<Client>({ run }: Call<Client>, client: Client): Promise<unknown>
 }
 
 function inDoubt({ address }: ClientHandle<unknown>): SwitchmasterError {
-  const message = `Master ${formatAddress(address)} may have been replaced before it ran the call, so whether the call took effect is unknown. Check before you retry it.`;
+  const message = `Master ${formatAddress(address)} may have been replaced before the call was replicated, so whether the call took effect is unknown. Check before you retry it.`;
   return new SwitchmasterError('IN_DOUBT', message);
 }

@@ -19,8 +19,8 @@ export function possibleCandidates(topology: Topology): NodeAddress[] {
 }
 
 /**
- * The successor of the master `node` has every write that it acknowledged before the returned time. If the user may not
- * read offsets, that is assumed, and the result is `Infinity`.
+ * The successor of the master `node` has every write that it acknowledged before the returned time. `Infinity` if the
+ * user may not read offsets, so that the reply check alone decides.
  */
 export function confirmedThrough(topology: Topology, node: NodeAddress): number {
   if (lacksNodeInfo(topology)) return Infinity;

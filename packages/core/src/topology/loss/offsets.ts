@@ -14,7 +14,7 @@ import type { Topology, Unreachable } from '../state/topology.ts';
 
 export const noOffsets: Offsets = { samples: [] };
 
-/** Covers more than half a second of fast polls. Later samples would follow the promotion. */
+/** Covers more than half a second of fast polls, and so the time from the first event to the promotion. */
 const maxSamples = 256;
 /** After a stall, the latest samples can follow the promotion, although the hold has not begun. */
 const maxSamplesBeforeHold = 4;

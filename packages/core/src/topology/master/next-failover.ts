@@ -22,7 +22,7 @@ export function recordLastEvent(
   return { ...topology, sentinels: new Map(topology.sentinels).set(sentinel, { ...view, lastEvent }) };
 }
 
-/** The sentinels that must report before traffic moves to the node `to`. One whose queries fail is not awaited. */
+/** The sentinels that must report before traffic moves to the node `to`. The wait ends if the query fails. */
 export function awaitedSentinels(topology: Topology, to: NodeAddress): string[] {
   // With holds disabled, waiting would send writes to the old master.
   if (!areHoldsEnabled(topology)) return [];
@@ -44,9 +44,9 @@ function isAbout(notice: Notice, node: NodeAddress): boolean {
 /** To be called after a move. Records any failover that replaces the new master. */
 export function resumeNextFailover(moved: Topology, now: number): Topology {
   return reportingSentinels(moved.sentinels).reduce((topology, [key, report]) => {
-    const isNext =
+    const isCurrent =
       report.configEpoch > moved.configEpoch || (report.master && isMaster(moved, report.master));
-    if (!report.leading || !isNext) return topology;
+    if (!report.leading || !isCurrent) return topology;
     if (report.failover) return recordReportedFailover(topology, key, report, now);
     const event = moved.sentinels.get(key)?.lastEvent;
     return event

@@ -6,7 +6,8 @@ import type { Failover, Topology } from '../state/topology.ts';
 
 /*
  * When to connect to the candidate. Its promotion closes all connections, so an earlier one serves only to see it catch
- * up. A TLS handshake blocks it for milliseconds, and those of many processes would keep it from replicating.
+ * up. A TLS handshake blocks it for milliseconds, and those of many processes would keep it from replicating. Only
+ * confirmation by offsets connects earlier, because it cannot do without.
  */
 
 /** When to start polling the candidate; `-Infinity` if there is no reason to wait. */
