@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createResolver, isResolver, type Resolver, SwitchmasterError } from '@switchmaster/core';
+import type { ResolverLease } from '@switchmaster/core/adapter';
 import { clientLeases, diagnose } from '@switchmaster/core/internal';
 import type { Breaker } from './breaker/breaker.ts';
 import { ProtectedConnection } from './breaker/protected-connection.ts';
@@ -76,8 +77,8 @@ export class Backend {
         source:
           userConnection ?? (canFollow ? this.#createClient(isLate) : Promise.reject(resolverClosedError())),
         resolver: canFollow ? this.resolver : undefined,
-        connectMs: isLate ? 0 : connectMs,
-        hasDiscoveryFailed: () => hasDiscoveryFailed(this.resolver ?? resolverOf(client)),
+        connectMs: isLate || mayBeRetrying(client) ? 0 : connectMs,
+        hasDiscoveryFailed: () => hasDiscoveryFailed(this.resolver ?? leaseOf(client)?.current),
       },
       {
         state: (state) => {
@@ -159,10 +160,15 @@ export class Backend {
   }
 }
 
-function resolverOf(
+function leaseOf(
   client: (CacheClient & { readonly options?: object | undefined }) | undefined,
-): Resolver | undefined {
-  return client?.options && clientLeases.get(client.options)?.current;
+): ResolverLease | undefined {
+  return client?.options && clientLeases.get(client.options);
+}
+
+/** A plain node-redis client does not show whether it is in its first attempt, or waiting to retry a refused one. */
+function mayBeRetrying(client: CacheClient | undefined): boolean {
+  return client !== undefined && 'isOpen' in client && client.isOpen && !leaseOf(client);
 }
 
 function hasDiscoveryFailed(resolver: Resolver | undefined): boolean {

@@ -8,8 +8,9 @@ import {
 import { createRedis } from '@switchmaster/ioredis';
 import { createClient } from '@switchmaster/node-redis';
 import { closedAddress, closedPort } from '@switchmaster/test-support/closed-port';
-import { eventually } from '@switchmaster/testing';
+import { eventually, startCluster } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
+import { createClient as createPlainClient } from 'redis';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { useFakeClock, useRealClock } from './fake-clock.ts';
 import { SwitchmasterStore } from '../src/store.ts';
@@ -23,10 +24,10 @@ afterEach(() => {
 });
 
 class Client extends EventEmitter {
-  isOpen = true;
+  isOpen = false;
   isReady = false;
   sendCommand = async (): Promise<string> => 'value';
-  connect = async (): Promise<void> => {};
+  connect = async (): Promise<void> => void (this.isOpen = true);
   destroy(): void {}
 
   becomeReady(): void {
@@ -89,11 +90,21 @@ test('the first read does not wait for a client that was refused before the stor
   const ioredis = createRedis(resolver);
   const nodeRedis = createClient(resolver);
   const plain = new Redis(closedPort, '127.0.0.1', { retryStrategy: () => 60_000 });
-  for (const client of [ioredis, nodeRedis, plain] as EventEmitter[]) client.on('error', () => {});
-  nodeRedis.connect().catch(() => {});
+  const socket = { host: '127.0.0.1', port: closedPort };
+  const plainSentinel = new Redis({
+    name: 'mymaster',
+    sentinels: [socket],
+    sentinelRetryStrategy: () => 1000,
+  });
+  const plainNodeRedis = createPlainClient({ socket: { ...socket, reconnectStrategy: 1000 } });
+  const clients = [ioredis, nodeRedis, plain, plainSentinel, plainNodeRedis];
+  const refused = new Set<object>();
+  for (const client of clients as EventEmitter[]) client.on('error', () => refused.add(client));
+  for (const client of [nodeRedis, plainNodeRedis]) client.connect().catch(() => {});
+  await eventually(() => refused.has(plainSentinel) && refused.has(plainNodeRedis));
   await eventually(() => plain.status === 'reconnecting' && resolver.topology.sentinels[0]?.state === 'lost');
   useFakeClock();
-  const stores = [ioredis, nodeRedis, plain].map((client) => new SwitchmasterStore({ client }));
+  const stores = clients.map((client) => new SwitchmasterStore({ client }));
   const misses: unknown[] = [];
   for (const store of stores) void store.get('key').then((value) => misses.push(value));
   await vi.advanceTimersByTimeAsync(300);
@@ -101,7 +112,23 @@ test('the first read does not wait for a client that was refused before the stor
   await vi.advanceTimersByTimeAsync(5000);
   for (const store of stores) await store.disconnect();
   useRealClock();
-  for (const client of [ioredis, plain]) client.disconnect();
-  nodeRedis.destroy();
-  expect(count).toBe(3);
+  for (const client of [ioredis, plain, plainSentinel]) client.disconnect();
+  for (const client of [nodeRedis, plainNodeRedis]) client.destroy();
+  expect(count).toBe(clients.length);
+});
+
+test('the first read waits for a client of the adapter on which connect() was called', async () => {
+  await using cluster = await startCluster({ replicas: 0, sentinels: 1, proxied: true });
+  const master = await cluster.master();
+  await master.command('SET', 'app::key', 'value');
+  // Connecting and reading then take longer than the timeout, and one round trip much less.
+  for (const server of [master, ...cluster.sentinels]) cluster.proxy(server).delayMs = 60;
+  const client = createClient({ name: cluster.name, sentinels: cluster.sentinels });
+  const connected = client.connect();
+  const store = new SwitchmasterStore({ client, namespace: 'app', readTimeoutMs: 500 });
+  const value = await store.get('key');
+  await store.disconnect();
+  await connected;
+  client.destroy();
+  expect(value).toBe('value');
 });

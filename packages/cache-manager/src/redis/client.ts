@@ -79,7 +79,9 @@ function ioredisConnection(client: IoredisClient): Connection {
       if (client.status === 'wait') client.connect().catch(() => {});
     },
     listen(listener) {
-      if (client.status === 'reconnecting' || client.status === 'end') listener.error();
+      // ioredis stays in `connecting` while it retries its sentinels.
+      const { connector } = client as { connector?: { retryAttempts?: number } };
+      if (['reconnecting', 'end'].includes(client.status) || connector?.retryAttempts) listener.error();
       return listen(client, ['close', 'end'], listener);
     },
     unref: () => void client.on('ready', () => (client as { stream?: Unref }).stream?.unref?.()),
