@@ -289,6 +289,12 @@ describe('optionsFromEnv()', () => {
       'REDIS_MODE is ignored, because REDIS_HOST names a standalone node.',
       { source: { kind: 'node' } },
     ],
+    [{ REDIS_URL: 'rediss://r1/2', REDIS_SENTINEL_SSL: 'false', REDIS_SENTINEL_DB: '0' }, undefined, {}],
+    [
+      { REDIS_HOST: 'r1', REDIS_SENTINEL_ENABLED: 'true' },
+      'REDIS_SENTINEL_ENABLED is ignored, because REDIS_HOST names a standalone node.',
+      {},
+    ],
     [{ REDIS_HOST: 'r1', REDIS_MODE: 'single', REDIS_SENTINEL_ENABLED: 'false' }, undefined, {}],
     [
       { REDIS_URL: 'sentinel://s1/m', REDIS_SENTINEL_TLS: '1', REDIS_SENTINEL_ENABLE_TLS: '1' },

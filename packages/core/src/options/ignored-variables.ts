@@ -139,7 +139,10 @@ function unsupportedNames(
     ];
   return variables.flatMap(([suffixes, reason, parse, inEffect]) => {
     const differs = (text: string): boolean => text !== '' && parse(text) !== inEffect;
-    const names = suffixes.map((suffix) => `REDIS_${suffix}`);
+    // A file that also serves a standalone node keeps its settings for Sentinel, which are not meant to apply.
+    const isMeant = (suffix: string): boolean =>
+      kind === 'sentinel' || reason === byAddress || !suffix.startsWith('SENTINEL_');
+    const names = suffixes.filter(isMeant).map((suffix) => `REDIS_${suffix}`);
     return ignored(
       names.filter((name) => differs(String(env[name] ?? '').trim())),
       reason,
