@@ -36,7 +36,7 @@ function tooShort(ms: number, name: string, sentinels: readonly SentinelSnapshot
     severity: 'problem',
     what: `down-after-milliseconds is ${ms}.`,
     why: 'Sentinels can take a second to connect to a new master, and mark it as down before that. One crash then causes several failovers, each of which may lose writes. A slow command can also trigger one.',
-    todo: setDownAfter('Raise it to at least 1000.', name, 2000, sentinels),
+    todo: setDownAfter('Raise it to between 2000 and 5000.', name, 2000, sentinels),
     about: addressesOf(sentinels),
   };
 }
@@ -47,7 +47,7 @@ function raisedByGuard(ms: number, name: string, sentinels: readonly SentinelSna
     what: `down-after-milliseconds is ${ms}: a guard raised it from ${decodeRaisedDownAfter(ms)} for a failover.`,
     why: 'The guard restores it after the failover. It stays raised if the guard was killed and no other guard runs.',
     todo: setDownAfter(
-      'Set it to at least 1000, so that the guard does not need to raise it.',
+      'Set it to between 2000 and 5000, so that the guard does not need to raise it.',
       name,
       2000,
       sentinels,
