@@ -36,7 +36,7 @@ export function describeTopology(topology: Topology): string {
     `${name}: the application is ${phaseLabel(topology)}, config epoch ${configEpoch}.`,
     ...nodes.map((node) => sentence(node, roleLabel(node, topology))),
     ...sentinels.map((each, i) => sentence(each, sentinelLabel(each, i))),
-    ...(minority ? ['A majority of the sentinels is unreachable.'] : []),
+    ...(minority ? ['Half or more of the sentinels are unreachable.'] : []),
   ].join(' ');
 }
 

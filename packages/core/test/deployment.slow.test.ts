@@ -184,7 +184,7 @@ it('a client on the minority side of a partition can hold, and then moves to the
   await cluster.isolate([old, at(cluster.sentinels, 0)], { clients: 'inside' });
   await eventually(() => expect(calls).toEqual(['hold minority']));
   await expect(resolver.master(within(50))).rejects.toThrow(
-    'traffic is held because most sentinels are unreachable',
+    'traffic is held because half or more of the sentinels are unreachable',
   );
   const master = await cluster.masterAfter(old);
   await cluster.heal();

@@ -380,7 +380,7 @@ describe('while a majority of the sentinels is unreachable', () => {
       await lose(fixture);
       await eventually(() => expect(calls).toEqual(['hold minority']));
       await expect(resolver.master(within(50))).rejects.toThrow(
-        'traffic is held because most sentinels are unreachable',
+        'traffic is held because half or more of the sentinels are unreachable',
       );
       for (const fake of fixture.sentinels.slice(1)) await fake.accept();
       await eventually(() => expect(calls).toEqual(['hold minority', 'release majority']));

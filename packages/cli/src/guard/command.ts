@@ -143,7 +143,7 @@ async function serve(
 /** The guard is ready while it knows the master and reaches a majority of the sentinels. */
 function notReadyReason({ name, topology }: Resolver): string | undefined {
   if (topology.master === undefined) return `no master of '${name}' is known`;
-  return topology.minority ? 'a majority of the sentinels is unreachable' : undefined;
+  return topology.minority ? 'half or more of the sentinels are unreachable' : undefined;
 }
 
 function parseMs(text: string): number {

@@ -23,7 +23,7 @@ const holdReasons: Readonly<Record<HoldReason, string>> = {
   'leader-lost': 'the sentinels have not confirmed the promotion yet',
   demoted: 'the master has become a replica',
   'few-replicas': 'the master has fewer replicas than min-replicas-to-write',
-  minority: 'a majority of the sentinels is unreachable',
+  minority: 'half or more of the sentinels are unreachable',
 };
 
 const releaseReasons: Readonly<Record<ReleaseReason, string>> = {

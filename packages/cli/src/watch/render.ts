@@ -59,7 +59,7 @@ function headlineLines({ headline, topology }: WatchState, { width, colors }: Ca
 
 export function topologyLines(topology: TopologySnapshot, now: number, colors: Colors): string[] {
   const { name, master, verified, configEpoch, minority, replicas, sentinels } = topology;
-  const minorityWarning = minority ? colors.red('  most sentinels are unreachable') : '';
+  const minorityWarning = minority ? colors.red('  too few sentinels are reachable') : '';
   const head = `${colors.bold(quote(name, 'terminal'))}  ${phaseLabel(topology, colors)}  config epoch ${configEpoch}  ${colors.dim(clockTime(now))}${minorityWarning}`;
   const masterStatus = verified ? colors.green('role verified') : colors.yellow('not verified');
   const masterRow = master ? [row('master', formatAddress(master), masterStatus)] : [];

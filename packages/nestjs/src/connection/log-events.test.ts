@@ -26,7 +26,7 @@ test.each([
   [
     'lost',
     [
-      'mymaster: a majority of the sentinels is unreachable, so the known master may be outdated',
+      'mymaster: half or more of the sentinels are unreachable, so the known master may be outdated',
       'mymaster: 2 of 3 sentinels are reachable again',
     ],
   ],

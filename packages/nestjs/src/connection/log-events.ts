@@ -16,7 +16,7 @@ const holdCauses: Readonly<Record<HoldReason, string>> = {
   'leader-lost': 'the sentinels have not confirmed its promotion yet',
   demoted: 'it has become a replica',
   'few-replicas': 'it has fewer replicas than min-replicas-to-write requires',
-  minority: 'a majority of the sentinels is unreachable',
+  minority: 'half or more of the sentinels are unreachable',
 };
 
 const switchCauses: Readonly<Record<MoveReason, string>> = {

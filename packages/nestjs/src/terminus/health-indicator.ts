@@ -34,8 +34,8 @@ interface Pingable {
 }
 
 /**
- * A Terminus health indicator. It reports `up`, `down`, or `degraded` if a failover is in progress, a majority of the
- * sentinels is unreachable, or the topology may be stale.
+ * A Terminus health indicator. It reports `up`, `down`, or `degraded` if a failover is in progress, half or more of the
+ * sentinels are unreachable, or the topology may be stale.
  *
  * Use it for readiness only. In a liveness probe, it would restart every process at each failover.
  *

@@ -36,7 +36,7 @@ const cases: [
     { sentinels: [one, lost, lost], minority: true },
     pong,
     'degraded',
-    'majority',
+    'half or more',
   ],
   [
     'all sentinels are lost',
@@ -60,7 +60,7 @@ const cases: [
     'degraded',
     'timed out; a failover',
   ],
-  ['a hold for lack of a majority', { phase: 'holding', minority: true }, timeout, 'down', 'majority'],
+  ['a hold for lack of a majority', { phase: 'holding', minority: true }, timeout, 'down', 'half or more'],
   ['provisional', { phase: 'provisional' }, pong, 'degraded', 'failover'],
   ['the master is unverified', { verified: false }, pong, 'degraded', 'has not confirmed'],
   ['the master is dead', { verified: false }, timeout, 'down', 'has not confirmed'],

@@ -45,7 +45,7 @@ export function evaluateHealth(
 }
 
 /**
- * Whether a failover is in progress. Holding commands because most sentinels are unreachable does not count,
+ * Whether a failover is in progress. Holding commands for lack of a majority of the sentinels does not count,
  * since that state can last indefinitely.
  */
 function isFailover({ phase, candidate, minority }: TopologySnapshot): boolean {
@@ -61,7 +61,7 @@ function problemsOf(topology: TopologySnapshot, connected: number, noMasterReaso
   // A standalone deployment has no sentinels.
   if (connected === 0 && topology.sentinels.length > 0)
     problems.push('no sentinel is connected: the topology may be stale');
-  else if (minority) problems.push('a majority of the sentinels is unreachable');
+  else if (minority) problems.push('half or more of the sentinels are unreachable');
   if (phase === 'following' && !verified) problems.push('the master has not confirmed its role');
   return problems;
 }

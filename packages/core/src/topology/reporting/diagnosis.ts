@@ -25,7 +25,7 @@ const holdExplanations: Readonly<Record<HoldKind, string>> = {
   'leader-lost': 'the sentinel that led the failover has disconnected',
   demoted: 'the previous master has become a replica',
   'few-replicas': 'the master has fewer replicas than `min-replicas-to-write`',
-  minority: 'most sentinels are unreachable',
+  minority: 'half or more of the sentinels are unreachable',
 };
 
 /** Builds the error that explains why no master is available. */

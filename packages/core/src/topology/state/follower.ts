@@ -8,7 +8,7 @@ import type { NodeAddress } from '../../address.ts';
  * - `leader-lost`: the leading sentinel has disconnected after the promotion, or has not announced it in time.
  * - `demoted`: the master reports that it is a replica now.
  * - `few-replicas`: the master has fewer replicas than `min-replicas-to-write` requires, and is about to get one.
- * - `minority`: a majority of the sentinels is unreachable (`onMinority: 'hold'`).
+ * - `minority`: half or more of the sentinels are unreachable (`onMinority: 'hold'`).
  */
 export type HoldReason = 'failover' | 'announced' | 'leader-lost' | 'demoted' | 'few-replicas' | 'minority';
 
