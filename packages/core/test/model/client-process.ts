@@ -16,8 +16,10 @@ export interface Stall {
    * - `callback`: before or after a callback, as other work does.
    * - `instruction`: at a read of the clock or a write to a socket, as a frozen container or the garbage collector does.
    * - `idle`: while the process waits for I/O.
+   * - `reply`: just after it has read the reply to a write.
+   * - `poll`, `query`: just after it has sent `ROLE`, or `SENTINEL MASTER`.
    */
-  readonly place: 'callback' | 'instruction' | 'idle';
+  readonly place: 'callback' | 'instruction' | 'idle' | 'reply' | 'poll' | 'query';
   /** How many such places the process passes first. */
   readonly skip: number;
   readonly ms: number;

@@ -1,16 +1,6 @@
 import fc from 'fast-check';
-import {
-  between,
-  quietProcesses,
-  seeds,
-  Simulation,
-  type BaseHistory,
-  type Outcome,
-  type RunOptions,
-  type Script,
-} from './simulation.ts';
-import { shortTimings } from './timings.ts';
-import { steadyWriters } from './writer.ts';
+import { baseHistory, between } from './arbitraries.ts';
+import type { BaseHistory, Script, Simulation } from './simulation.ts';
 
 /** The sentinel on the master's host leads a planned failover, and is then stopped, as by a `preStop` hook. */
 export interface EvictionHistory extends BaseHistory {
@@ -24,34 +14,16 @@ export interface EvictionHistory extends BaseHistory {
 }
 
 export const evictionHistories: fc.Arbitrary<EvictionHistory> = fc.record({
-  setup: fc.record({
-    nodes: fc.constantFrom(2, 3, 4),
-    sentinels: fc.constantFrom(3, 3, 5),
-    wantsReplicas: fc.constant(false),
-    sharesHosts: fc.constant(true),
-    isResp2: fc.boolean(),
-  }),
-  process: quietProcesses,
-  options: fc.constant({}),
-  writers: fc.tuple(steadyWriters),
+  ...baseHistory({ sharesHosts: fc.constant(true) }, { switchOn: fc.constant('promotion') }),
   startMs: between(-1000, 1000),
   leaderStopMs: between(0, 1500),
   masterStopMs: between(0, 1500),
   restartMs: between(1600, 4000),
-  seed: seeds,
 });
 
 const failoverAtMs = 1000;
 
-export function runEvictionHistory(
-  history: EvictionHistory,
-  { subject, withTrace }: RunOptions,
-): Promise<Outcome> {
-  const simulation = new Simulation(history, shortTimings, withTrace);
-  return simulation.run(script(simulation, history), subject);
-}
-
-function* script(simulation: Simulation, history: EvictionHistory): Script {
+export function* evictionScript(simulation: Simulation, history: EvictionHistory): Script {
   const { world, checker } = simulation;
   const { clock } = world;
   const [leader, old] = [world.sentinel('s1'), world.node('A')];

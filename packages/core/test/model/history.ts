@@ -1,41 +1,21 @@
 import fc from 'fast-check';
+import { baseHistory } from './arbitraries.ts';
 import { faults, injectFault, type Clients, type TimedFault } from './faults.ts';
-import {
-  nodeOptions,
-  quietProcesses,
-  seeds,
-  Simulation,
-  switchOn,
-  type BaseHistory,
-  type Outcome,
-  type RunOptions,
-  type Script,
-} from './simulation.ts';
-import { shortTimings } from './timings.ts';
-import { steadyWriters } from './writer.ts';
+import type { BaseHistory, Script, Simulation } from './simulation.ts';
 
 export interface History extends BaseHistory {
   readonly faults: readonly TimedFault[];
 }
 
 export const histories: fc.Arbitrary<History> = fc.record({
-  setup: fc.record({
-    nodes: fc.constantFrom(3, 3, 2, 4),
-    sentinels: fc.constantFrom(3, 3, 3, 5),
-    wantsReplicas: fc.boolean(),
-    sharesHosts: fc.boolean(),
-    isResp2: fc.boolean(),
-  }),
-  process: quietProcesses,
-  options: fc.record({
-    switchOn,
-    hold: fc.constantFrom(undefined, undefined, { timeoutMs: 400 }, { timeoutMs: 5000 }, false as const),
-    onMinority: fc.constantFrom('continue', 'hold'),
-    node: nodeOptions,
-  }),
-  writers: fc.tuple(steadyWriters),
+  ...baseHistory(
+    { wantsReplicas: fc.boolean() },
+    {
+      hold: fc.constantFrom(undefined, undefined, { timeoutMs: 400 }, { timeoutMs: 5000 }, false as const),
+      onMinority: fc.constantFrom('continue', 'hold'),
+    },
+  ),
   faults,
-  seed: seeds,
 });
 
 /** How long the sentinels and a resolver may take to agree once there are no more faults. */
@@ -50,12 +30,7 @@ const recovery = {
   endMs: 120_000,
 } as const;
 
-export function runHistory(history: History, { subject, withTrace }: RunOptions): Promise<Outcome> {
-  const simulation = new Simulation(history, shortTimings, withTrace);
-  return simulation.run(script(simulation, history), subject);
-}
-
-function* script(simulation: Simulation, history: History): Script {
+export function* sentinelScript(simulation: Simulation, history: History): Script {
   const { world, process } = simulation;
   const clients = clientsOf(simulation);
   simulation.startReferenceClient();

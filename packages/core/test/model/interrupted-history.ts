@@ -1,21 +1,10 @@
 import fc from 'fast-check';
+import { baseHistory, between } from './arbitraries.ts';
 import { partitionClient } from './client-partition.ts';
 import type { Deployment } from './deployment.ts';
 import type { Failover } from './failover.ts';
 import { client } from './network.ts';
-import {
-  between,
-  quietProcesses,
-  seeds,
-  Simulation,
-  switchOn,
-  type BaseHistory,
-  type Outcome,
-  type RunOptions,
-  type Script,
-} from './simulation.ts';
-import { realTimings, shortTimings } from './timings.ts';
-import { steadyWriters } from './writer.ts';
+import type { BaseHistory, Script, Simulation } from './simulation.ts';
 
 const causes = ['planned', 'planned', 'crash', 'guarded crash', 'hang'] as const;
 const targets = ['leader', 'leader', 'candidate', 'master', 'bystander'] as const;
@@ -38,16 +27,7 @@ export interface InterruptedHistory extends BaseHistory {
 const causeAtMs = 400;
 
 export const interruptedHistories: fc.Arbitrary<InterruptedHistory> = fc.record({
-  setup: fc.record({
-    nodes: fc.constantFrom(3, 3, 2),
-    sentinels: fc.constantFrom(3, 3, 3, 5),
-    wantsReplicas: fc.constant(false),
-    sharesHosts: fc.boolean(),
-    isResp2: fc.boolean(),
-  }),
-  process: quietProcesses,
-  options: fc.record({ switchOn }),
-  writers: fc.tuple(steadyWriters),
+  ...baseHistory(),
   cause: fc.constantFrom(...causes),
   outageMs: fc.oneof(between(1000, 3000), between(3000, 8000)),
   target: fc.constantFrom(...targets),
@@ -55,7 +35,6 @@ export const interruptedHistories: fc.Arbitrary<InterruptedHistory> = fc.record(
   faultAtMs: fc.oneof(between(0, 300), between(0, 1500)),
   faultMs: between(100, 6000),
   startMs: fc.oneof({ arbitrary: fc.constant(-causeAtMs), weight: 2 }, between(0, 4000)),
-  seed: seeds,
 });
 
 export const partitionHistories: fc.Arbitrary<InterruptedHistory> = interruptedHistories.map((history) => ({
@@ -63,22 +42,11 @@ export const partitionHistories: fc.Arbitrary<InterruptedHistory> = interruptedH
   target: 'client',
 }));
 
-/** A sentinel reconnects to a node once per ping, and an outage must be able to outlast an early move. */
-const timings = { ...shortTimings, pingMs: realTimings.pingMs, downAfterMs: 2000, failoverTimeoutMs: 4000 };
-
-export function runInterruptedHistory(
-  history: InterruptedHistory,
-  { subject, withTrace }: RunOptions,
-): Promise<Outcome> {
-  const simulation = new Simulation(history, timings, withTrace);
-  return simulation.run(script(simulation, history), subject);
-}
-
-function* script(simulation: Simulation, history: InterruptedHistory): Script {
+export function* interruptedScript(simulation: Simulation, history: InterruptedHistory): Script {
   const { world } = simulation;
   const { clock } = world;
   let failovers = 0;
-  let faultsEndAt = causeAtMs + (history.cause === 'planned' ? 0 : history.outageMs + timings.pingMs);
+  let faultsEndAt = causeAtMs + (history.cause === 'planned' ? 0 : history.outageMs + world.timings.pingMs);
   const chosen = (failover: Failover): void => {
     if (++failovers > 1) return;
     const { target } = history;

@@ -12,11 +12,15 @@ import type { Write } from './writer.ts';
 
 /** "The replica is at most about 100 ms behind." */
 const maxLagMs = 90;
-/** `docs/durable.md`: "A new replica raises the number within a second." That interval has 20% jitter. */
-const newReplicaMs = 1300;
+/** `docs/durable.md`: "A new replica raises the number within a second." That is `roleIntervalMs`, which has 20% jitter. */
+const newReplicaMs = ({ history }: Simulation): number => 1.3 * (history.options.roleIntervalMs ?? 1000);
 /** "Up to 1.5 s of writes". A resolver notices a crash only after a round trip. */
 const earlyMoveMs = 1500 + toleranceMs;
 
+/** Somewhat more than the interval of the resolver's fast polls. */
+const pollMs = 10;
+/** The resolver's longest backoff. */
+const reconnectMs = 1000;
 const inDoubt = /^-(IN_DOUBT|CLOSED)/;
 
 /** An acknowledged write that the final master lacks. */
@@ -52,10 +56,9 @@ export const exceptions: readonly Exception[] = [
   },
   {
     row: 'A new replica raises the number within a second',
-    allows: ({ isUnreplicated, write: { repliedAt = 0 }, run, next }) =>
-      isUnreplicated &&
-      (next?.lagMs ?? 0) > maxLagMs &&
-      run.node.joinedAt.some((at) => at > run.at - newReplicaMs && at < repliedAt),
+    allows: ({ isUnreplicated, isDurable, write: { repliedAt = 0 }, run, next, simulation }) =>
+      ((isUnreplicated && (next?.lagMs ?? 0) > maxLagMs) || (isDurable && isInterrupted(simulation))) &&
+      run.node.joinedAt.some((at) => at > run.at - newReplicaMs(simulation) && at < repliedAt),
   },
   {
     row: 'The leader is less than about 40 ms away',
@@ -75,7 +78,7 @@ export const exceptions: readonly Exception[] = [
   },
   {
     row: "The client's packets are dropped during a failover",
-    allows: ({ isDurable, write, run }) => !isDurable && write.calledAt <= run.blockedUntil,
+    allows: ({ isDurable, write, run }) => !isDurable && write.calledAt <= run.blockedUntil + reconnectMs,
   },
   {
     row: 'Traffic also follows a master that becomes a replica',
@@ -191,7 +194,8 @@ function isUnavailable({ world }: Simulation, { reply = '', calledAt, repliedAt 
 
 /** The cases in "A write runs once". A durable write also needs the reply to its `WAIT`. */
 function mayBeInDoubt({ world, process }: Simulation, write: Write, [run]: readonly Run[]): boolean {
-  if (write.writer.setup.client !== 'stream') return true;
+  const { client: kind } = write.writer.setup;
+  if (kind === 'durable') return true;
   // The process has missed a whole failover, so the offsets of the master say nothing about the write.
   const secondAt = world.promotions[1]?.at ?? Infinity;
   if (process.stops.some(({ from, to }) => from < secondAt && to > secondAt)) return true;
@@ -199,7 +203,12 @@ function mayBeInDoubt({ world, process }: Simulation, write: Write, [run]: reado
   if (!run || !next?.failover) return false;
   const { startedAt, knownAt } = next.failover;
   const stops = process.stops.filter(({ from, to }) => from < next.at && to > startedAt);
-  return next.lagMs > maxLagMs || (stops.length > 0 && (write.calledAt < knownAt || run.at > next.at));
+  if (next.lagMs > maxLagMs) return true;
+  if (kind === 'stream') return stops.length > 0 && (write.calledAt < knownAt || run.at > next.at);
+  // The other clients need an offset from a later poll of the master, which the candidate must reach too.
+  return (
+    stops.length > 0 || run.at + 4 * world.network.maxLatencyMs(run.node.name) + pollMs + next.lagMs > next.at
+  );
 }
 
 function describe({ tag, writer, calledAt, reply }: Write, runs: readonly Run[]): string {

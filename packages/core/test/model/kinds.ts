@@ -1,14 +1,15 @@
 import fc from 'fast-check';
 import { realSubject, type Subject } from './core.ts';
-import { evictionHistories, runEvictionHistory } from './eviction-history.ts';
+import { evictionHistories, evictionScript } from './eviction-history.ts';
 import { fuzzHistories, runFuzzHistory } from './fuzz-history.ts';
 import { guardHistories, runGuardHistory } from './guard-history.ts';
-import { histories, runHistory } from './history.ts';
-import { interruptedHistories, partitionHistories, runInterruptedHistory } from './interrupted-history.ts';
+import { histories, sentinelScript } from './history.ts';
+import { interruptedHistories, partitionHistories, interruptedScript } from './interrupted-history.ts';
 import type { Invariant } from './invariants.ts';
-import { plannedHistories, runPlannedHistory } from './planned-history.ts';
-import type { Outcome, RunOptions } from './simulation.ts';
-import { runStartHistory, startHistories } from './start-history.ts';
+import { plannedHistories, plannedScript } from './planned-history.ts';
+import { Simulation, type BaseHistory, type Outcome, type RunOptions, type Script } from './simulation.ts';
+import { outageTimings, realTimings, shortTimings, type Timings } from './timings.ts';
+import { startScript, startHistories } from './start-history.ts';
 
 export interface SearchResult {
   readonly numRuns: number;
@@ -53,15 +54,27 @@ function define<T>(
   return { share, histories: arbitrary, run: (history, options) => run(history as T, options) };
 }
 
+function simulate<T extends BaseHistory>(
+  share: number,
+  arbitrary: fc.Arbitrary<T>,
+  timings: Timings,
+  script: (simulation: Simulation, history: T) => Script,
+): Definition {
+  return define(share, fc.noBias(arbitrary), (history, options) => {
+    const simulation = new Simulation(history, timings, options);
+    return simulation.run(script(simulation, history));
+  });
+}
+
 /** See `README.md`. */
 export const kinds: Readonly<Record<Kind, Definition>> = {
-  planned: define(60, fc.noBias(plannedHistories), runPlannedHistory),
-  sentinel: define(5, histories, runHistory),
-  start: define(10, fc.noBias(startHistories), runStartHistory),
-  eviction: define(3, fc.noBias(evictionHistories), runEvictionHistory),
-  interrupted: define(5, fc.noBias(interruptedHistories), runInterruptedHistory),
-  partition: define(2, fc.noBias(partitionHistories), runInterruptedHistory),
-  fuzz: define(15, fuzzHistories, runFuzzHistory),
+  planned: simulate(55, plannedHistories, realTimings, plannedScript),
+  sentinel: simulate(5, histories, shortTimings, sentinelScript),
+  start: simulate(8, startHistories, shortTimings, startScript),
+  eviction: simulate(2, evictionHistories, shortTimings, evictionScript),
+  interrupted: simulate(7, interruptedHistories, outageTimings, interruptedScript),
+  partition: simulate(3, partitionHistories, outageTimings, interruptedScript),
+  fuzz: define(20, fuzzHistories, runFuzzHistory),
   guard: define(0, guardHistories, (history, { withTrace }) =>
     runGuardHistory(history, undefined, withTrace),
   ),

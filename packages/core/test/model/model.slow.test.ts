@@ -1,7 +1,11 @@
+import { readFileSync } from 'node:fs';
 import { isFullRun } from '@switchmaster/test-support/test-level';
 import { describe, expect, test } from 'vitest';
+import { realSubject } from './core.ts';
+import { findings } from './findings.ts';
 import { invariants } from './invariants.ts';
-import { search } from './kinds.ts';
+import { exceptions } from './judge.ts';
+import { kinds, search } from './kinds.ts';
 import { mutants } from './mutants.ts';
 
 // These tests are CPU-bound, so they take many times longer on a busy machine.
@@ -20,9 +24,27 @@ describe('the model', { timeout: 240_000 }, () => {
     expect(failure?.trace.join('\n')).toBeUndefined();
   });
 
+  test.each(Object.keys(findings(0)))('no longer finds that %s', async (name) => {
+    for (let seed = 1; seed <= 12; seed++) {
+      const history = { ...findings(seed)[name], seed };
+      const { violation } = await kinds.planned.run(history, { subject: realSubject, withTrace: false });
+      expect(
+        violation && `${violation.message}: pnpm model --history '${JSON.stringify(history)}'`,
+      ).toBeUndefined();
+    }
+  });
+
   test.each(mutants)('detects that $what', async ({ breaks, subject, kind = 'sentinel' }) => {
     const { failure } = await search(kind, { runs: 2000, seed: 2, subject, shrink: false, only: breaks });
     expect(failure?.violation?.message).toContain(`${breaks}: `);
+  });
+
+  test('allows only losses that the manual names', () => {
+    const pages = ['guarantees', 'durable', 'how-it-works'].map(
+      (page) => new URL(`../../../../docs/${page}.md`, import.meta.url),
+    );
+    const manual = pages.map((page) => readFileSync(page, 'utf8').replaceAll('\n', ' ')).join(' ');
+    expect(exceptions.map(({ row }) => row).filter((row) => !manual.includes(row))).toEqual([]);
   });
 
   test('has a mutant for every invariant', () => {

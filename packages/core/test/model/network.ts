@@ -78,6 +78,13 @@ export class Network {
     return 0.05 + Math.abs((positions[from] ?? 0) - (positions[to] ?? 0)) + jitterMs * fraction ** 4;
   }
 
+  /** Between the client and a server, while the network is not slow. */
+  maxLatencyMs(server: string): number {
+    return this.#geography
+      ? Math.abs(this.#geography.positions[server] ?? 0) + this.#geography.jitterMs + 1
+      : 13;
+  }
+
   later(arrive: () => void): void {
     this.#clock.after(this.latencyMs(), arrive);
   }

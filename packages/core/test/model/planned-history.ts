@@ -1,29 +1,18 @@
 import fc from 'fast-check';
+import { baseHistory, between, writers as steadyWriters, type Arbitraries } from './arbitraries.ts';
 import type { Stall } from './client-process.ts';
 import { selectReplica } from './failover.ts';
 import type { Geography } from './network.ts';
 import type { Sentinel } from './sentinel.ts';
-import {
-  between,
-  nodeOptions,
-  seeds,
-  Simulation,
-  switchOn,
-  type BaseHistory,
-  type Outcome,
-  type RunOptions,
-  type Script,
-} from './simulation.ts';
-import { realTimings } from './timings.ts';
-import { clientSetups } from './writer.ts';
+import type { BaseHistory, Script, Simulation } from './simulation.ts';
 
-/** A moment of a failover: `delayMs` after a sentinel's event, after `start` (of the application), or after `notice`. */
+/** A moment of a failover: `delayMs` after a sentinel's event, or after `notice`. */
 interface Moment {
   readonly after: string;
   readonly delayMs: number;
 }
 
-interface PlannedStall extends Moment, Omit<Stall, 'until'> {
+interface PlannedStall extends Omit<Stall, 'until'> {
   /** The stall first lasts until there have been this many promotions, counted from its own failover. */
   readonly promotions: number;
 }
@@ -37,14 +26,14 @@ interface PlannedFailover {
   readonly resets: readonly number[];
   /** The replication lag of each node, from the notice until after the promotion. */
   readonly lagsMs: readonly number[];
-  readonly stalls: readonly PlannedStall[];
+  readonly stalls: readonly (PlannedStall & Moment)[];
 }
 
 /** Planned failovers with Sentinel's real periods. No server fails, and the leader is at most 40 ms away. */
 export interface PlannedHistory extends BaseHistory {
   readonly failovers: readonly PlannedFailover[];
   /** When the application starts. Default: long before the first failover. */
-  readonly start?: Moment | undefined;
+  readonly start?: (Moment & { readonly stall?: PlannedStall | undefined }) | undefined;
   /** The application is idle until then. */
   readonly firstWrite?: Moment | undefined;
 }
@@ -64,86 +53,94 @@ const scale = (min: number, max: number): fc.Arbitrary<number> =>
 const listOf = <T>(item: fc.Arbitrary<T>, length: number): fc.Arbitrary<T[]> =>
   fc.array(item, { minLength: length, maxLength: length });
 
+/** In tenths of the spread. In the last shape, only the first master is near, and s1 is either next or last. */
+const shapes = fc.oneof(
+  listOf(sometimes(2, between(-4, 10), 0), 6),
+  fc
+    .tuple(fc.constantFrom(1, 10), listOf(between(4, 9), 4))
+    .map(([s1, [b, c, s2, s3]]) => [0, b, c, s1, s2, s3]),
+);
+
 const geographies: fc.Arbitrary<Geography> = fc
-  .tuple(
-    fc.constantFrom(0, 0.5, 2, 8, 8, 30),
-    listOf(sometimes(2, between(-4, 10), 0), 6),
-    fc.constantFrom(0.05, 0.5, 2, 9),
-  )
+  .tuple(fc.constantFrom(0, 2, 8, 8, 30), shapes, fc.constantFrom(0.05, 0.5, 2, 9))
   .map(([spreadMs, tenths, jitterMs]) => {
-    const names = ['A', 'B', 'C', 's1', 's2', 's3'];
-    return {
-      positions: Object.fromEntries(names.map((name, i) => [name, (spreadMs * (tenths[i] ?? 0)) / 10])),
-      jitterMs,
-    };
+    const positions = ['A', 'B', 'C', 's1', 's2', 's3'].map(
+      (name, i) => [name, (spreadMs * (tenths[i] ?? 0)) / 10] as const,
+    );
+    return { positions: Object.fromEntries(positions), jitterMs };
   });
 
-const delayMs = fc.oneof(fc.constant(0), scale(0.1, 100), between(0, 250));
+const steps = ['notice', '+try-failover', '+selected-slave'];
+const anyStall: Arbitraries<PlannedStall & Moment> = {
+  after: fc.constantFrom(...steps, ...steps, '+failover-state-wait-promotion', '+promoted-slave'),
+  delayMs: fc.oneof(fc.constant(0), scale(0.1, 100), between(0, 250)),
+  place: fc.constantFrom('callback', 'callback', 'instruction', 'idle'),
+  skip: scale(1, 100).map((count) => Math.floor(count) - 1),
+  promotions: fc.constantFrom(0, 0, 1, 2),
+  ms: fc.oneof(scale(20, 3000), between(100, 1500)),
+};
 
-const stalls = (...anchors: string[]): fc.Arbitrary<PlannedStall> =>
-  fc.record({
-    after: fc.constantFrom(...anchors),
-    delayMs,
-    place: fc.constantFrom('callback', 'callback', 'instruction', 'idle'),
-    skip: scale(1, 100).map((count) => Math.floor(count) - 1),
-    promotions: fc.constantFrom(0, 0, 1, 2),
-    ms: fc.oneof(scale(20, 3000), between(100, 1500)),
-  });
+/** A stall through the promotion that begins between a question and the use of its answer. */
+const stallInFlight: Arbitraries<PlannedStall & Moment> = {
+  after: fc.constantFrom('+try-failover', '+selected-slave'),
+  delayMs: between(0, 10),
+  place: fc.constantFrom('reply', 'poll'),
+  skip: fc.constantFrom(0, 0, 1, 2),
+  promotions: fc.constant(1),
+  ms: between(0, 2500),
+};
+
+/** The same during discovery. */
+const stallAtStart: Arbitraries<PlannedStall> = {
+  promotions: fc.constantFrom(1, 1, 0),
+  ms: scale(50, 2000),
+  place: fc.constantFrom('callback', 'poll', 'query', 'query'),
+  skip: fc.oneof(fc.constant(0), between(0, 2), between(0, 100)),
+};
+
+const lagMs = fc.oneof(fc.constant(0), between(0, 80), scale(150, 3000), scale(150, 3000));
 
 const failovers = (afterMs: fc.Arbitrary<number>): fc.Arbitrary<PlannedFailover> =>
   fc.record({
-    leader: between(0, 2),
+    leader: fc.constantFrom(0, 0, 1, 2),
     afterMs,
     resets: sometimes(7, fc.subarray([0, 1, 2], { minLength: 1 }), []),
-    lagsMs: sometimes(
-      2,
-      listOf(fc.oneof(fc.constant(0), between(0, 80), scale(150, 3000), scale(150, 3000)), 3),
-      [],
-    ),
-    stalls: fc.array(
-      stalls(
-        'notice',
-        'notice',
-        '+try-failover',
-        '+try-failover',
-        '+selected-slave',
-        '+failover-state-wait-promotion',
-        '+promoted-slave',
-        'start',
-      ),
-      { maxLength: 2 },
-    ),
+    lagsMs: sometimes(2, listOf(lagMs, 3), []),
+    stalls: fc.array(fc.oneof(fc.record(anyStall), fc.record(stallInFlight)), { maxLength: 2 }),
   });
 
+/** With long intervals, nothing wakes an idle process, and reports get old. */
+const rarely = (ms: number): fc.Arbitrary<number | undefined> => sometimes(2, fc.constant(ms), undefined);
+
 export const plannedHistories: fc.Arbitrary<PlannedHistory> = fc.record({
-  setup: fc.record({
-    nodes: fc.constantFrom(3, 3, 2),
-    sentinels: fc.constantFrom(3, 3, 3, 1),
-    wantsReplicas: sometimes(20, fc.constant(true), false),
-    sharesHosts: sometimes(4, fc.constant(true), false),
-    priorities: listOf(fc.constantFrom(100, 100, 100, 150), 2),
-    writeEveryMs: sometimes(4, scale(10, 300), undefined),
-    fullSyncMs: fc.constantFrom(50, 50, 5000),
-    configEpoch: between(0, 1),
-    isResp2: sometimes(5, fc.constant(true), false),
-    geography: geographies,
-  }),
+  ...baseHistory(
+    {
+      nodes: fc.constantFrom(3, 3, 2),
+      sentinels: fc.constantFrom(3, 3, 3, 1),
+      wantsReplicas: sometimes(30, fc.constant(true), false),
+      sharesHosts: sometimes(5, fc.constant(true), false),
+      priorities: listOf(fc.constantFrom(100, 100, 100, 150), 2),
+      writeEveryMs: sometimes(4, scale(10, 300), undefined),
+      fullSyncMs: fc.constantFrom(50, 50, 5000),
+      configEpoch: between(0, 1),
+      geography: geographies,
+    },
+    {
+      hold: sometimes(5, fc.constant({ leadMs: 100 }), undefined),
+      pingIntervalMs: rarely(5000),
+      roleIntervalMs: sometimes(4, fc.constant(5000), undefined),
+      refreshIntervalMs: rarely(30_000),
+    },
+  ),
   process: fc.record({
-    busy: fc.constantFrom(0, 0, 0.003, 0.03),
+    busy: fc.constantFrom(0, 0, 0.003, 0.03, 0.1),
     isPollOrdered: fc.boolean(),
     splitsReplies: fc.boolean(),
   }),
-  options: fc.record({
-    switchOn,
-    node: nodeOptions,
-    hold: sometimes(5, fc.constant({ leadMs: 100 }), undefined),
-    pingIntervalMs: sometimes(4, fc.constant(5000), undefined),
-    refreshIntervalMs: sometimes(4, fc.constant(30_000), undefined),
-  }),
   writers: fc.array(
     fc.record({
-      ...clientSetups,
-      everyMs: scale(5, 100),
+      ...steadyWriters,
+      everyMs: scale(8, 100),
       burst: fc.constantFrom(1, 1, 1, 5, 20),
       chain: fc.constantFrom(0, 0, 2),
     }),
@@ -153,32 +150,28 @@ export const plannedHistories: fc.Arbitrary<PlannedHistory> = fc.record({
   failovers: fc
     .tuple(
       failovers(fc.constant(0)),
-      sometimes(5, failovers(fc.oneof(between(0, 1000), between(8000, 16_000))), undefined),
+      sometimes(6, failovers(fc.oneof(between(0, 1000), between(8000, 16_000))), undefined),
     )
     .map(([first, second]) => (second ? [first, second] : [first])),
   start: sometimes(
     4,
     fc.record({
-      after: fc.constantFrom('notice', 'notice', '+try-failover', '+promoted-slave'),
+      after: fc.constantFrom('notice', 'notice', 'notice', '+try-failover', '+promoted-slave'),
       delayMs: between(0, 300),
+      stall: fc.option(fc.record(stallAtStart), { nil: undefined, freq: 3 }),
     }),
     undefined,
   ),
   firstWrite: sometimes(
-    5,
+    4,
     fc.record({ after: fc.constant('+try-failover'), delayMs: between(0, 100) }),
     undefined,
   ),
-  seed: seeds,
 });
 
-export function runPlannedHistory(
-  history: PlannedHistory,
-  { subject, withTrace }: RunOptions,
-): Promise<Outcome> {
-  const simulation = new Simulation(history, realTimings, withTrace);
-  checkSafeUntil(simulation, subject.safeUntil);
-  return simulation.run(new Operator(simulation, history).script(), subject);
+export function plannedScript(simulation: Simulation, history: PlannedHistory): Script {
+  checkSafeUntil(simulation);
+  return new Operator(simulation, history).script();
 }
 
 /** Starts each failover once the sentinels agree, and the leader would select a replica that is online. */
@@ -206,7 +199,7 @@ class Operator {
     const { start, firstWrite, failovers: all } = this.#history;
     const startApplication = (): void => {
       simulation.startApplication(firstWrite && []);
-      this.#reach('start');
+      if (start?.stall) this.#stall(start.stall, 0);
     };
     this.#writeDensely(0);
     if (start) this.#planned.push({ ...start, run: startApplication });
@@ -215,9 +208,7 @@ class Operator {
     yield start ? 0 : firstWrite ? 1000 : 400;
     for (const failover of all) if (!(yield* this.#failOver(failover))) return;
     // Most histories end soon after the last promotion, since the seconds until the sentinels agree take the most time.
-    const isOver = (): boolean =>
-      this.#planned.every(({ after }) => after === 'start') && simulation.resolver !== undefined;
-    yield* simulation.until(isOver, 3000);
+    yield* simulation.until(() => this.#planned.length === 0 && simulation.resolver !== undefined, 3000);
     this.#writeDensely(0, true);
     yield* simulation.finish(() => this.#master, simulation.world.promotions.at(-1)?.at);
   }
@@ -276,7 +267,7 @@ class Operator {
  * Once traffic has gone to the first master, `safeUntil()` must never be later than the promotion. Its margin of 3 ms must
  * cover the jitter, because it dates an event by the shortest round trip.
  */
-function checkSafeUntil(simulation: Simulation, safeUntil: RunOptions['subject']['safeUntil']): void {
+function checkSafeUntil(simulation: Simulation): void {
   const { world, checker } = simulation;
   if ((world.setup.geography?.jitterMs ?? 0) > 2) return;
   let hasSent = false;
@@ -284,7 +275,7 @@ function checkSafeUntil(simulation: Simulation, safeUntil: RunOptions['subject']
   simulation.onStep = (topology) => {
     hasSent ||= simulation.target === 'A';
     if (!hasSent || topology.master?.host !== 'A' || world.promotions.length > 1) return;
-    const until = safeUntil(topology);
+    const until = simulation.subject.safeUntil(topology);
     if (until < Infinity) safeThrough = Math.max(safeThrough, until);
     const promotedAt = world.promotions[0]?.at ?? Infinity;
     // No reply is read during a stall, so it does not matter which moment of it is named.

@@ -28,6 +28,8 @@ export interface Run {
   readonly lineage: readonly Promotion[];
   /** Whether a partition separated the node from most sentinels. */
   readonly isCutOff: boolean;
+  /** Whether the command had waited in the socket of a frozen node. */
+  readonly wasUnread: boolean;
   /** Until this time, the network has dropped the packets of the client's connection. */
   readonly blockedUntil: number;
 }
@@ -110,7 +112,16 @@ export class RedisNode extends Server {
     const { sentinels, network } = this.world;
     const isCutOff = 2 * sentinels.filter((one) => this.reaches(one)).length < sentinels.length;
     const blockedUntil = network.isOpen(client, this.name) ? connection.blockedUntil() : this.now;
-    this.runs.push({ tag, node: this, at: this.now, reply, lineage: this.lineage, isCutOff, blockedUntil });
+    this.runs.push({
+      tag,
+      node: this,
+      at: this.now,
+      reply,
+      lineage: this.lineage,
+      isCutOff,
+      wasUnread: this.since === this.now,
+      blockedUntil,
+    });
     return `${reply}\r\n`;
   }
 

@@ -25,10 +25,13 @@ export class ReferenceClient {
     world.clock.every(sampleMs, () => this.#update());
   }
 
-  /** Whether it used the same node at the same time. */
-  shares({ node, at }: Run): boolean {
-    return this.#uses.some(
-      (use) => use.node === node && at >= use.from - toleranceMs && at <= use.to + toleranceMs,
+  /** Whether it used the same node at the same time. Every client has commands in flight when a node freezes. */
+  shares({ node, at, wasUnread }: Run): boolean {
+    return (
+      wasUnread ||
+      this.#uses.some(
+        (use) => use.node === node && at >= use.from - toleranceMs && at <= use.to + toleranceMs,
+      )
     );
   }
 

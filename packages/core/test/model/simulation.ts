@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import type { NodeAddress, Resolver, ResolverOptions } from '../../src/index.ts';
 import type { Topology } from '../../src/topology/state/topology.ts';
 import { ClientProcess, type ProcessSetup } from './client-process.ts';
@@ -42,22 +41,6 @@ export interface Outcome {
   readonly trace: readonly string[];
 }
 
-export const between = (min: number, max: number): fc.Arbitrary<number> => fc.integer({ min, max });
-export const seeds: fc.Arbitrary<number> = fc.noShrink(fc.integer());
-export const switchOn: fc.Arbitrary<'promotion' | 'announcement'> = fc.constantFrom(
-  'promotion',
-  'promotion',
-  'announcement',
-);
-export const nodeOptions: fc.Arbitrary<ResolverOptions['node']> = fc.constantFrom(undefined, undefined, {
-  tls: {},
-});
-export const quietProcesses: fc.Arbitrary<ProcessSetup> = fc.record({
-  busy: fc.constant(0),
-  isPollOrdered: fc.boolean(),
-  splitsReplies: fc.boolean(),
-});
-
 const maxRecoveryMs = 40_000;
 
 /** A simulated deployment, and an application that uses it through core. */
@@ -67,6 +50,7 @@ export class Simulation {
   readonly checker: InvariantChecker;
   readonly writers: readonly Writer[];
   readonly history: BaseHistory;
+  readonly subject: Subject;
   resolver: Resolver | undefined;
   /** The result of the resolver's last step. */
   topology: Topology | undefined;
@@ -74,9 +58,10 @@ export class Simulation {
   #reference: ReferenceClient | undefined;
   #error: Error | undefined;
 
-  constructor(history: BaseHistory, timings: Timings, withTrace: boolean) {
+  constructor(history: BaseHistory, timings: Timings, { subject, withTrace }: RunOptions) {
     const world = new Deployment(history.setup, timings, history.seed, withTrace);
     this.history = history;
+    this.subject = subject;
     this.world = world;
     this.process = new ClientProcess(world.clock, world.random.fork(), world.trace, history.process);
     this.checker = new InvariantChecker(world.trace, this.process);
@@ -89,12 +74,12 @@ export class Simulation {
   }
 
   /** Runs the script to its end, or to the first violation. */
-  run(script: Script, subject: Subject): Promise<Outcome> {
+  run(script: Script): Promise<Outcome> {
     // The event loop drains the microtask queue, which is impossible inside a microtask.
-    return new Promise((resolve) => setImmediate(() => resolve(this.#runNow(script, subject))));
+    return new Promise((resolve) => setImmediate(() => resolve(this.#runNow(script))));
   }
 
-  #runNow(script: Script, subject: Subject): Outcome {
+  #runNow(script: Script): Outcome {
     const fail = (error: unknown): void => {
       this.#error ??= error as Error;
       this.process.exit();
@@ -110,7 +95,7 @@ export class Simulation {
     };
     const { stackTraceLimit } = Error;
     if (!this.world.trace) Error.stackTraceLimit = 0;
-    startCore(this.#host(), this.#observed(subject));
+    startCore(this.#host(), this.#observed(this.subject));
     process.on('unhandledRejection', fail);
     try {
       resume();

@@ -33,6 +33,7 @@ export class Socket extends Duplex implements Pollable {
   readonly #down: Stream;
   readonly #connection: Connection;
   readonly #label: string;
+  #hasWritten = false;
   /** The kernel's buffer, which also fills while the process is stalled. */
   readonly #inbox: Packet[] = [];
 
@@ -82,6 +83,9 @@ export class Socket extends Duplex implements Pollable {
     this.#process.mayStall('instruction');
     this.#log('write', text);
     this.#toServer(() => this.#server.read(this.#connection, text));
+    this.#hasWritten ||= text.includes('RPUSH');
+    if (text.includes('ROLE')) this.#process.mayStall('poll');
+    if (text.includes('MASTER')) this.#process.mayStall('query');
     done();
   }
 
@@ -143,6 +147,7 @@ export class Socket extends Duplex implements Pollable {
     const { onread } = this.#options;
     if (Buffer.isBuffer(onread?.buffer)) onread.callback(onread.buffer.write(text, 'latin1'), onread.buffer);
     else this.push(text, 'latin1');
+    if (this.#hasWritten) this.#process.mayStall('reply');
   }
 
   #fail(code: string): void {

@@ -1,19 +1,7 @@
 import fc from 'fast-check';
+import { baseHistory, between } from './arbitraries.ts';
 import { client } from './network.ts';
-import {
-  between,
-  nodeOptions,
-  quietProcesses,
-  seeds,
-  Simulation,
-  switchOn,
-  type BaseHistory,
-  type Outcome,
-  type RunOptions,
-  type Script,
-} from './simulation.ts';
-import { shortTimings } from './timings.ts';
-import { steadyWriters } from './writer.ts';
+import type { BaseHistory, Script, Simulation } from './simulation.ts';
 
 const obstacles = ['none', 'hung bystander', 'dead bystander', 'unreachable leader', 'reconnect'] as const;
 
@@ -26,33 +14,21 @@ export interface StartHistory extends BaseHistory {
 }
 
 export const startHistories: fc.Arbitrary<StartHistory> = fc.record({
-  setup: fc.record({
-    nodes: fc.constantFrom(2, 3, 4),
-    sentinels: fc.constantFrom(3, 3, 5),
-    wantsReplicas: fc.constant(false),
-    sharesHosts: fc.boolean(),
-    isResp2: fc.boolean(),
-  }),
-  process: quietProcesses,
-  options: fc.record({ switchOn, node: nodeOptions }),
-  writers: fc.tuple(steadyWriters),
+  ...baseHistory(),
   hasFailedOverBefore: fc.boolean(),
   startMs: fc.oneof(between(-400, 400), between(0, 1500), between(0, 5000)),
   obstacle: fc.constantFrom(...obstacles),
-  seed: seeds,
 });
 
-/** Without the leader's events, a promotion is noticed within two polls of the candidate. */
-const noticeMs = 60;
+/** Without the leader's events, a promotion is noticed after a new connection to the candidate. */
+const noticeMs = { tcp: 60, tls: 85 };
 const failoverAtMs = 400;
 const runMs = 3000;
 
-export function runStartHistory(history: StartHistory, { subject, withTrace }: RunOptions): Promise<Outcome> {
-  const simulation = new Simulation(history, shortTimings, withTrace);
-  return simulation.run(script(simulation, history), subject);
-}
-
-function* script(simulation: Simulation, { hasFailedOverBefore, obstacle, startMs }: StartHistory): Script {
+export function* startScript(
+  simulation: Simulation,
+  { hasFailedOverBefore, obstacle, startMs }: StartHistory,
+): Script {
   const { world, checker } = simulation;
   const { clock, network, promotions } = world;
   const leader = world.sentinel('s1');
@@ -73,7 +49,10 @@ function* script(simulation: Simulation, { hasFailedOverBefore, obstacle, startM
   if (obstacle === 'reconnect') clock.after(world.random.between(0, 700), () => leader.breakConnections());
   const isOver = (): boolean => {
     const lateMs = clock.now - (promotions[count]?.at ?? Infinity);
-    if (simulation.target === old && lateMs > (missesEvents ? noticeMs : 0))
+    if (
+      simulation.target === old &&
+      lateMs > (missesEvents ? noticeMs[simulation.history.options.node ? 'tls' : 'tcp'] : 0)
+    )
       checker.fail(
         'no write after the promotion',
         `traffic flows to ${old}, ${lateMs.toFixed(1)} ms after it`,

@@ -30,3 +30,11 @@ export const shortTimings: Timings = {
   failoverTimeoutMs: 3000,
   tiltMs: 3000,
 };
+
+/** A sentinel reconnects to a node once per ping, and an outage must be able to outlast an early move. */
+export const outageTimings: Timings = {
+  ...shortTimings,
+  pingMs: 1000,
+  downAfterMs: 2000,
+  failoverTimeoutMs: 4000,
+};

@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { createClient, type Append, type ClientSetup, type Environment } from './clients.ts';
 import type { Deployment } from './deployment.ts';
 import type { Random } from './random.ts';
@@ -20,19 +19,6 @@ export interface Write {
   reply?: string;
   repliedAt?: number;
 }
-
-export const clientSetups: { readonly [Key in keyof ClientSetup]: fc.Arbitrary<ClientSetup[Key]> } = {
-  client: fc.constantFrom('stream', 'stream', 'durable', 'factory', 'follow'),
-  resends: fc.boolean(),
-  reconnects: fc.boolean(),
-};
-
-export const steadyWriters: fc.Arbitrary<WriterSetup> = fc.record({
-  ...clientSetups,
-  everyMs: fc.constant(100),
-  burst: fc.constant(1),
-  chain: fc.constant(0),
-});
 
 const sparseEveryMs = 400;
 const maxPending = 100;

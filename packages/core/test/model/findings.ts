@@ -1,0 +1,137 @@
+import type { PlannedHistory } from './planned-history.ts';
+
+/*
+ * Histories in which an earlier version violated an invariant. They do not depend on the generators, and each is run with many seeds,
+ * because any change in core shifts the details.
+ */
+
+type Failover = PlannedHistory['failovers'][number];
+type Stall = Failover['stalls'][number];
+
+const stream = {
+  client: 'stream',
+  resends: false,
+  reconnects: true,
+  everyMs: 10,
+  burst: 1,
+  chain: 0,
+} as const;
+const factory = { ...stream, client: 'factory' } as const;
+/** B is promoted. */
+const setup = { nodes: 3, sentinels: 3, wantsReplicas: false, priorities: [100, 150] };
+const near = { positions: {}, jitterMs: 0.5 };
+const idle = { pingIntervalMs: 5000, roleIntervalMs: 5000, refreshIntervalMs: 30_000 };
+const laggingB = [0, 3000, 0];
+
+const failover = (fields: Partial<Failover> = {}): Failover => ({
+  leader: 0,
+  afterMs: 0,
+  resets: [],
+  lagsMs: [],
+  stalls: [],
+  ...fields,
+});
+
+/** By default, it lasts until 1.5 s after the promotion. */
+const stall = (after: string, place: Stall['place'], fields: Partial<Stall> = {}): Stall => ({
+  after,
+  place,
+  delayMs: 0,
+  skip: 0,
+  promotions: 1,
+  ms: 1500,
+  ...fields,
+});
+
+const history = (fields: Partial<PlannedHistory>): Omit<PlannedHistory, 'seed'> => ({
+  setup: { ...setup, geography: near },
+  process: { busy: 0, isPollOrdered: false, splitsReplies: false },
+  options: {},
+  writers: [stream],
+  failovers: [failover()],
+  ...fields,
+});
+
+export const findings = (seed: number): Readonly<Record<string, Omit<PlannedHistory, 'seed'>>> => ({
+  'a former master is not counted': history({
+    options: { refreshIntervalMs: 30_000 },
+    writers: [{ ...stream, client: 'durable', everyMs: 50 }],
+    failovers: [failover(), failover({ afterMs: 12_000, lagsMs: [3000, 0, 0] })],
+  }),
+  'no replica is counted after SENTINEL RESET': history({
+    setup: { ...setup, sentinels: 1, geography: near },
+    writers: [{ ...stream, client: 'durable' }],
+    failovers: [failover({ resets: [0], lagsMs: laggingB })],
+  }),
+  'the candidate is not counted after its promotion': history({
+    options: { switchOn: 'announcement' },
+    failovers: [failover({ lagsMs: laggingB })],
+  }),
+  'a ROLE reply from before a stall ends the hold': history({
+    setup: { ...setup, geography: { ...near, positions: { B: 8, C: 8, s1: 1, s2: 8, s3: 8 } } },
+    failovers: [failover({ stalls: [stall('+selected-slave', 'poll', { delayMs: 2, ms: 2500 })] })],
+  }),
+  'an idle process dates the first event too early': history({
+    options: idle,
+    failovers: [failover({ lagsMs: laggingB })],
+    firstWrite: { after: '+try-failover', delayMs: 10 },
+  }),
+  'a reply that waits for a poll is not confirmed after a stall': history({
+    failovers: [
+      failover({
+        lagsMs: laggingB,
+        stalls: [
+          stall('+try-failover', 'callback', { delayMs: 10, skip: 3, promotions: 0, ms: 15 }),
+          stall('+try-failover', 'reply', { delayMs: 10 }),
+        ],
+      }),
+    ],
+    firstWrite: { after: '+try-failover', delayMs: 10 },
+  }),
+  'a confirmation times out before the events are read': history({
+    failovers: [
+      failover({ lagsMs: laggingB, stalls: [stall('+try-failover', 'callback', { delayMs: 40 })] }),
+    ],
+    firstWrite: { after: '+try-failover', delayMs: 10 },
+  }),
+  'a move forgets the next failover': history({
+    setup: { ...setup, geography: { ...near, positions: { s1: 8, C: 8 } } },
+    failovers: [failover({ stalls: [stall('notice', 'callback', { promotions: 2, ms: 50 })] }), failover()],
+  }),
+  'discovery uses a report from before a stall': history({
+    setup: { ...setup, sentinels: 1, geography: { ...near, positions: { s1: 8 } } },
+    start: { after: 'notice', delayMs: 100, stall: { place: 'query', skip: 0, promotions: 1, ms: 100 } },
+  }),
+  'the wait for a distant leader ends during a stall': history({
+    setup: { ...setup, geography: { ...near, positions: { s1: 25, B: 25 } } },
+    start: { after: '+try-failover', delayMs: 0, stall: { place: 'poll', skip: 0, promotions: 0, ms: 180 } },
+  }),
+  'a factory does not wait for a replica that is 80 ms behind': history({
+    writers: [factory],
+    failovers: [failover({ lagsMs: [0, 80, 0] })],
+  }),
+  'a result is confirmed between the announcement and the move': history({
+    setup: { ...setup, nodes: 2, geography: { ...near, positions: { B: 10 } } },
+    writers: [factory],
+    failovers: [
+      failover({ resets: [0, 2], lagsMs: laggingB, stalls: [stall('+selected-slave', 'callback')] }),
+    ],
+  }),
+  'the first master is promoted again within one stall': history({
+    setup: { ...setup, nodes: 2, geography: near },
+    writers: [factory],
+    failovers: [
+      failover({ lagsMs: laggingB, stalls: [stall('+selected-slave', 'callback', { promotions: 2 })] }),
+      failover({ afterMs: 14_000 }),
+    ],
+  }),
+  // Each seed stalls at another read of the clock.
+  'a stall between two reads of the clock makes an event look new': history({
+    writers: [{ ...stream, client: 'follow' }],
+    failovers: [failover({ stalls: [stall('+selected-slave', 'instruction', { skip: seed })] })],
+  }),
+  'results behind a waiting one are in doubt': history({
+    setup: { ...setup, writeEveryMs: 10, geography: { ...near, positions: { B: 27, C: 15, s1: 18 } } },
+    writers: [factory],
+  }),
+});
