@@ -1,5 +1,5 @@
 import { after, afterIo, now } from '../clock.ts';
-import { isSwitchmasterError } from '../errors.ts';
+import { isSwitchmasterError, isTransient } from '../errors.ts';
 import { nextPollDelay, type PollRate } from '../topology/polling/poll-interval.ts';
 import { nodeInfoQueries, type NodeInfo } from '../topology/replies/queries.ts';
 import { parseReplication } from '../topology/replies/replication.ts';
@@ -109,8 +109,7 @@ export class NodeMonitor {
     return this.#isPollWanted && this.#failures === 0;
   }
 
-  async #queryRole(): Promise<NodeRole | Unreachable> {
-    const existing = this.#connection;
+  async #queryRole(mayRetry = this.#failures === 0): Promise<NodeRole | Unreachable> {
     try {
       this.#connection ??= this.#pollOnClose(await openNodeForQuery(this.#endpoint, this.#closing.signal));
       const connection = this.#connection;
@@ -127,10 +126,10 @@ export class NodeMonitor {
       const current = isOutdated ? await this.#queryInfo(connection) : text;
       return current === undefined ? role : { ...role, ...parseReplication(current) };
     } catch (error) {
-      // A broken connection does not mean that the node is down, so retry once on a new connection.
-      const shouldRetry = existing !== undefined && this.#connection === undefined && !isTimeout(error);
+      // A promotion closes all connections, also one that is just being opened. So the first failure is retried at once.
+      const shouldRetry = mayRetry && this.#connection === undefined && isBroken(error);
       this.#drop();
-      return shouldRetry ? await this.#queryRole() : { kind: 'unreachable', error: error as Error };
+      return shouldRetry ? await this.#queryRole(false) : { kind: 'unreachable', error: error as Error };
     }
   }
 
@@ -180,6 +179,6 @@ export class NodeMonitor {
 }
 
 /** Timeouts are not retried, because that would delay the detection of an unresponsive node. */
-function isTimeout(error: unknown): boolean {
-  return isSwitchmasterError(error) && error.code === 'TIMED_OUT';
+function isBroken(error: unknown): boolean {
+  return isSwitchmasterError(error) && error.code === 'MASTER_UNREACHABLE' && !isTransient(error);
 }
