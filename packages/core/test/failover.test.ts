@@ -6,11 +6,8 @@ import { addressOnly, sendCommand, assertNoLeaks, Recorder, resolverOf, within, 
 
 assertNoLeaks();
 
-/*
- * Real servers, with default options unless a test overrides them. Sentinels mark a master as down after 500 ms, to
- * save time.
- */
-const downAfterMs = 500;
+/** With a shorter time, the sentinels of a busy machine can mark the new master as down, and fail over again. */
+const downAfterMs = 2000;
 
 /** Returns when the resolver moved to the address, and when the sentinels announced it. */
 async function movedAndAnnounced(
