@@ -26,6 +26,7 @@ const down = { healthy: false, isDown: true };
 const allList = (...replicas: ReportedReplica[]): ObservationAt[] =>
   threeSentinels.map((sentinel) => reports(sentinel, A, 1, { replicas }));
 const twoReplicas: History = [...settled, [100, ...allList(listed(B), listed(C))]];
+const named = { host: 'redis-0', port: 6379 };
 const excluded = { healthy: false, isExcluded: true } as const;
 const afterReset = allList(listed(B, excluded), listed(C, excluded));
 const promotionOfB = [
@@ -78,8 +79,19 @@ test.each<[string, ObservationAt[], number]>([
   ],
   [
     'a node that is listed by name is not the online replica with the same port',
-    [...allList(listed({ host: 'redis-0', port: 6379 }, excluded), listed(C)), lists(A, C)],
+    [...allList(listed(named, excluded), listed(C)), lists(A, C)],
     1,
+  ],
+  [
+    'one is listed by its name too',
+    [
+      reports('s1', A, 1, {
+        replicas: [B, C, named].map((one) => listed(one)),
+        runIds: [B, named].map((one) => ({ ...one, runId: 'b', infoAgeMs: 0 })),
+      }),
+      lists(A, B, C),
+    ],
+    2,
   ],
   ['the promotion has disconnected the candidate', [stage('s1', 'waiting', B), ...promotionOfB], 2],
   ['the same, before the selection is read', [publishes('s1', { kind: 'begun' }), ...promotionOfB], 2],
