@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { confirmUntil } from '../../src/topology/holds/pending-promotion.ts';
+import { safeUntil } from '../../src/topology/holds/safe-until.ts';
 import {
   A,
   B,
@@ -80,4 +81,19 @@ test('the candidate is not in sync with an offset that was requested before the 
 test('replicas confirm writes for the full time, however early the first event may have arrived', () => {
   const begun = { type: 'notice', sentinel: keyOf('s1'), notice: { kind: 'begun' }, lateMs: 5000 } as const;
   expect(confirmUntil(runHistory([...settled, [6000, () => begun]]).end)).toBe(6500);
+});
+
+test.each([
+  ['has ended its failover', [reports('s1', B, 2, { tickMs: 100 })]],
+  [
+    'has seen the promotion, although an older report is read after that event',
+    [
+      stage('s1', 'promoted', B),
+      reports('s1', A, 1, { failover: { stage: 'promoting', candidate: B }, tickMs: 100, askedMsAgo: 1900 }),
+    ],
+  ],
+])('the tick does not date the promotion if the leader %s', (_, observations) => {
+  const { end } = runHistory([...chosen, [2000, ...observations]]);
+  // Selected at 100, promoted 52 ms later at the earliest, minus 3 ms of margin.
+  expect(safeUntil(end)).toBe(149);
 });

@@ -1,7 +1,7 @@
 import { sameAddress, type NodeAddress } from '../../address.ts';
 import type { FailoverStage, Notice, Report } from '../replies/sentinel-messages.ts';
 import { reportingSentinels } from '../state/consensus.ts';
-import { isMaster, oneWayLatencyMs } from '../state/selectors.ts';
+import { isMaster, isPromotionSent, oneWayLatencyMs } from '../state/selectors.ts';
 import type { Failover, Provisional, Topology } from '../state/topology.ts';
 import { beginOutage } from './master-outage.ts';
 
@@ -63,7 +63,7 @@ function isStaleFailover(
   const known = topology.failover;
   const isKnown =
     known?.leader === key && !known.leaderLost && sameAddress(known.candidate, failover.candidate);
-  if (isKnown && known.stage === 'waiting' && failover.stage === 'promoting') return true;
+  if (isKnown && isPromotionSent(known) && failover.stage === 'promoting') return true;
   if (topology.abandoned && sameAddress(topology.abandoned, failover.candidate)) return true;
   return (
     failover.stage === 'promoted' &&
