@@ -60,8 +60,8 @@ export class Failover {
   sawPromotion(): void {
     if (this.state !== 'wait_promotion') return;
     this.leader.configEpoch = this.#epoch;
-    this.leader.save();
     this.#enter('reconf_slaves');
+    this.leader.save();
     this.leader.announce('+promoted-slave', this.candidate);
     this.leader.forceHello();
   }

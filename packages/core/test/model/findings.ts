@@ -1,10 +1,12 @@
 import type { PlannedHistory } from './planned-history.ts';
+import type { StartHistory } from './start-history.ts';
 
 /*
  * Histories in which an earlier version violated an invariant. They do not depend on the generators, and each is run with many seeds,
  * because any change in core shifts the details.
  */
 
+type Finding = Omit<PlannedHistory, 'seed'> | Omit<StartHistory, 'seed'>;
 type Failover = PlannedHistory['failovers'][number];
 type Stall = Failover['stalls'][number];
 
@@ -52,7 +54,7 @@ const history = (fields: Partial<PlannedHistory>): Omit<PlannedHistory, 'seed'> 
   ...fields,
 });
 
-export const findings = (seed: number): Readonly<Record<string, Omit<PlannedHistory, 'seed'>>> => ({
+export const findings = (seed: number): Readonly<Record<string, Finding>> => ({
   'a former master is not counted': history({
     options: { refreshIntervalMs: 30_000 },
     writers: [{ ...stream, client: 'durable', everyMs: 50 }],
@@ -134,4 +136,10 @@ export const findings = (seed: number): Readonly<Record<string, Omit<PlannedHist
     setup: { ...setup, writeEveryMs: 10, geography: { ...near, positions: { B: 27, C: 15, s1: 18 } } },
     writers: [factory],
   }),
+  'a promotion closes the first connection to a watched replica': {
+    ...history({ setup }),
+    hasFailedOverBefore: false,
+    startMs: 45,
+    obstacle: 'unreachable leader',
+  },
 });

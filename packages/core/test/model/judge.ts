@@ -193,9 +193,9 @@ function isUnavailable({ world }: Simulation, { reply = '', calledAt, repliedAt 
 }
 
 /** The cases in "A write runs once". A durable write also needs the reply to its `WAIT`. */
-function mayBeInDoubt({ world, process }: Simulation, write: Write, [run]: readonly Run[]): boolean {
+function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [run]: readonly Run[]): boolean {
   const { client: kind } = write.writer.setup;
-  if (kind === 'durable') return true;
+  if (kind === 'durable' || history.options.hold === false) return true;
   // The process has missed a whole failover, so the offsets of the master say nothing about the write.
   const secondAt = world.promotions[1]?.at ?? Infinity;
   if (process.stops.some(({ from, to }) => from < secondAt && to > secondAt)) return true;

@@ -27,9 +27,10 @@ describe('the model', { timeout: 240_000 }, () => {
   test.each(Object.keys(findings(0)))('no longer finds that %s', async (name) => {
     for (let seed = 1; seed <= 12; seed++) {
       const history = { ...findings(seed)[name], seed };
-      const { violation } = await kinds.planned.run(history, { subject: realSubject, withTrace: false });
+      const kind = 'obstacle' in history ? 'start' : 'planned';
+      const { violation } = await kinds[kind].run(history, { subject: realSubject, withTrace: false });
       expect(
-        violation && `${violation.message}: pnpm model --history '${JSON.stringify(history)}'`,
+        violation && `${violation.message}: pnpm model --kind ${kind} --history '${JSON.stringify(history)}'`,
       ).toBeUndefined();
     }
   });

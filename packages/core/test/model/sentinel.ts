@@ -100,7 +100,7 @@ export class Sentinel extends Server {
 
   /** A sentinel writes each change to its file before it acts. */
   save(): void {
-    const { master, configEpoch, currentEpoch, vote } = this;
+    const { namedMaster: master, configEpoch, currentEpoch, vote } = this;
     const [nodes, peers] = [[...this.nodes.keys()], [...this.peers.keys()]];
     this.#files.push({ master, configEpoch, currentEpoch, vote, nodes, peers });
   }
