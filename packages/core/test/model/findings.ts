@@ -136,6 +136,17 @@ export const findings = (seed: number): Readonly<Record<string, Finding>> => ({
     setup: { ...setup, writeEveryMs: 10, geography: { ...near, positions: { B: 27, C: 15, s1: 18 } } },
     writers: [factory],
   }),
+  'the promotion is predicted from the tick of a later report': history({
+    setup: { ...setup, sentinels: 1, geography: near },
+    failovers: [
+      failover({
+        stalls: [
+          stall('+selected-slave', 'query', { ms: 1 }),
+          stall('+failover-state-wait-promotion', 'callback', { ms: 2500 }),
+        ],
+      }),
+    ],
+  }),
   'a promotion closes the first connection to a watched replica': {
     ...history({ setup }),
     hasFailedOverBefore: false,
