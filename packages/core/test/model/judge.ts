@@ -21,6 +21,9 @@ const earlyMoveMs = 1500 + toleranceMs;
 const pollMs = 10;
 /** The resolver's longest backoff. */
 const reconnectMs = 1000;
+/** The default of `hold.leadMs`. */
+const leadMs = 10;
+
 const inDoubt = /^-(IN_DOUBT|CLOSED)/;
 
 /** An acknowledged write that the final master lacks. */
@@ -203,7 +206,8 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   if (!run || !next?.failover) return false;
   const { startedAt, knownAt } = next.failover;
   const stops = process.stops.filter(({ from, to }) => from < next.at && to > startedAt);
-  if (next.lagMs > maxLagMs) return true;
+  // "The replica lags": by more than the lead of the hold, so that the promotion can fall inside the write's batch.
+  if (next.lagMs > maxLagMs || (next.lagMs > leadMs && run.at + next.lagMs + leadMs > next.at)) return true;
   if (kind === 'stream') return stops.length > 0 && (write.calledAt < knownAt || run.at > next.at);
   // The other clients need an offset from a later poll of the master, which the candidate must reach too.
   return (
