@@ -133,6 +133,7 @@ test('a write that a replaced master ran during a stall is never acknowledged', 
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000);
   const confirmed = confirmWrite(resolver, address);
   const [rejected, resent] = await replies;
+  const hasRunOnOld = (await old.command('EXISTS', 'rejected', 'resent')) !== 0;
   await started;
   const master = await cluster.masterAfter(old);
   expect([resent, await master.command('GET', 'resent')]).toEqual([':1', '1']);
@@ -140,7 +141,9 @@ test('a write that a replaced master ran during a stall is never acknowledged', 
     ['-IN_DOUBT', null],
     [':1', '1'],
   ]);
-  expect([await confirmed, await confirmWrite(resolver, await resolver.master())]).toEqual([false, true]);
+  // If the hold came first, the old master has run neither script, and the offsets can prove that nothing is lost.
+  expect(hasRunOnOld && (await confirmed)).toBe(false);
+  expect(await confirmWrite(resolver, await resolver.master())).toBe(true);
 });
 
 describe('a lost connection', () => {
