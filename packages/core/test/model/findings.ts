@@ -1,5 +1,5 @@
-import type { PlannedHistory } from './planned-history.ts';
-import type { StartHistory } from './start-history.ts';
+import type { PlannedHistory } from './scenarios/planned.ts';
+import type { StartHistory } from './scenarios/start.ts';
 
 /*
  * Histories in which an earlier version violated an invariant. They do not depend on the generators, and each is run with many seeds,

@@ -1,15 +1,15 @@
 import fc from 'fast-check';
-import { realSubject, type Subject } from './core.ts';
-import { evictionHistories, evictionScript } from './eviction-history.ts';
-import { fuzzHistories, runFuzzHistory } from './fuzz-history.ts';
-import { guardHistories, runGuardHistory } from './guard-history.ts';
-import { histories, sentinelScript } from './history.ts';
-import { interruptedHistories, partitionHistories, interruptedScript } from './interrupted-history.ts';
-import type { Invariant } from './invariants.ts';
-import { plannedHistories, plannedScript } from './planned-history.ts';
+import { realSubject, type Subject } from './client/load-core.ts';
+import { evictionHistories, evictionScript } from './scenarios/eviction.ts';
+import { fuzzHistories, runFuzzHistory } from './scenarios/fuzz.ts';
+import { guardHistories, runGuardHistory } from './guard/history.ts';
+import { histories, sentinelScript } from './scenarios/sentinel.ts';
+import { interruptedHistories, partitionHistories, interruptedScript } from './scenarios/interrupted.ts';
+import type { Invariant } from './checkers/invariants.ts';
+import { plannedHistories, plannedScript } from './scenarios/planned.ts';
 import { Simulation, type BaseHistory, type Outcome, type RunOptions, type Script } from './simulation.ts';
-import { outageTimings, realTimings, shortTimings, type Timings } from './timings.ts';
-import { startScript, startHistories } from './start-history.ts';
+import { outageTimings, realTimings, shortTimings, type Timings } from './servers/timings.ts';
+import { startScript, startHistories } from './scenarios/start.ts';
 
 export interface SearchResult {
   readonly numRuns: number;

@@ -2,7 +2,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import { realSubject } from './core.ts';
+import { realSubject } from './client/load-core.ts';
 import { kinds, search, type Kind } from './kinds.ts';
 import type { Outcome } from './simulation.ts';
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { isFullRun } from '@switchmaster/test-support/test-level';
 import { describe, expect, test } from 'vitest';
-import { realSubject } from './core.ts';
+import { realSubject } from './client/load-core.ts';
 import { findings } from './findings.ts';
-import { invariants } from './invariants.ts';
-import { exceptions } from './judge.ts';
+import { invariants } from './checkers/invariants.ts';
+import { exceptions } from './checkers/judge.ts';
 import { kinds, search } from './kinds.ts';
 import { mutants } from './mutants.ts';
 

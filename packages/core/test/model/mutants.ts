@@ -2,8 +2,8 @@ import { sameAddress, type NodeAddress } from '../../src/address.ts';
 import { reportingSentinels } from '../../src/topology/state/consensus.ts';
 import type { Follower } from '../../src/topology/state/follower.ts';
 import type { Change, Observation, Topology } from '../../src/topology/state/topology.ts';
-import { realSubject, type Subject } from './core.ts';
-import type { Invariant } from './invariants.ts';
+import { realSubject, type Subject } from './client/load-core.ts';
+import type { Invariant } from './checkers/invariants.ts';
 import type { Kind } from './kinds.ts';
 
 /** A deliberately broken version of the code under test, and the invariant that it violates. */

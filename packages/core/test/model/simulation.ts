@@ -1,19 +1,19 @@
 import type { NodeAddress, Resolver, ResolverOptions } from '../../src/index.ts';
 import type { Topology } from '../../src/topology/state/topology.ts';
-import { ClientProcess, type ProcessSetup } from './client-process.ts';
-import { core, startCore, type Host, type Subject } from './core.ts';
-import { Deployment, type Setup } from './deployment.ts';
-import { ForeignServer } from './foreign-deployment.ts';
-import { InvariantChecker } from './invariants.ts';
-import { judge } from './judge.ts';
-import type { RedisNode } from './redis-node.ts';
-import { ReferenceClient } from './reference-client.ts';
-import { encode } from './resp.ts';
-import { masterName } from './sentinel.ts';
-import type { Server } from './server.ts';
-import { Socket } from './socket.ts';
-import type { Timings } from './timings.ts';
-import { Writer, type WriterSetup } from './writer.ts';
+import { ClientProcess, type ProcessSetup } from './client/client-process.ts';
+import { core, startCore, type Host, type Subject } from './client/load-core.ts';
+import { Deployment, type Setup } from './servers/deployment.ts';
+import { ForeignServer } from './servers/foreign-deployment.ts';
+import { InvariantChecker } from './checkers/invariants.ts';
+import { judge } from './checkers/judge.ts';
+import type { RedisNode } from './servers/redis-node.ts';
+import { ReferenceClient } from './checkers/reference-client.ts';
+import { encode } from './base/resp.ts';
+import { masterName } from './servers/sentinel.ts';
+import type { Server } from './servers/server.ts';
+import { Socket } from './client/socket.ts';
+import type { Timings } from './servers/timings.ts';
+import { Writer, type WriterSetup } from './client/writer.ts';
 
 /** What the histories of all kinds that run the whole client have in common. */
 export interface BaseHistory {

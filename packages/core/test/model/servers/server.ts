@@ -1,0 +1,127 @@
+import type { NodeAddress } from '../../../src/address.ts';
+import type { Deployment } from './deployment.ts';
+import type { Failover } from './failover.ts';
+import { client } from '../base/network.ts';
+
+/** A server's end of a connection from the client process. */
+export interface Connection {
+  /** `reveals`: the client learns of this failover when it reads the text. */
+  readonly send: (text: string, reveals?: Failover) => void;
+  readonly end: () => void;
+  readonly commands: string[][];
+  isResp3: boolean;
+  channels?: readonly string[];
+  /** When the network last stopped dropping its packets. */
+  readonly blockedUntil: () => number;
+  /** The offset after its last write. */
+  writeOffset: number;
+  /** The `WAIT` that blocks it. */
+  wait?: { readonly replicas: number; readonly until: number } | undefined;
+}
+
+/** The process of a node or a sentinel. */
+export abstract class Server {
+  readonly world: Deployment;
+  readonly name: string;
+  readonly address: NodeAddress;
+  state: 'up' | 'frozen' | 'down' = 'up';
+  /** When `state` last changed. */
+  since = 0;
+  /** When the server last stopped replying. */
+  silentSince = 0;
+  /** Whether it has ever crashed or frozen, or has forgotten a failover. */
+  hasFailed = false;
+  ip: string;
+  readonly connections: Set<Connection> = new Set<Connection>();
+  /** The failover that this server leads. */
+  declare readonly failover: Failover | undefined;
+  readonly #unread: (() => void)[] = [];
+
+  constructor(world: Deployment, name: string, port: number, host: string = name) {
+    this.world = world;
+    this.name = name;
+    this.ip = host;
+    this.address = Object.freeze({ host, port });
+  }
+
+  get now(): number {
+    return this.world.clock.now;
+  }
+
+  reaches(other: Server): boolean {
+    return this.world.network.isOpen(this.name, other.name);
+  }
+
+  /** A frozen process reads its sockets when it is thawed. */
+  receive(read: () => void): void {
+    if (this.state === 'up') read();
+    else if (this.state === 'frozen') this.#unread.push(read);
+  }
+
+  /** Runs the commands in `text`. Core writes whole commands, and no argument here contains a line break. */
+  read(connection: Connection, text: string): void {
+    if (!this.connections.has(connection)) return;
+    const lines = text.split('\r\n');
+    for (let at = 0; at < lines.length - 1; at++) {
+      const command: string[] = [];
+      for (let left = Number(lines[at]?.slice(1)); left > 0; left--) command.push(lines[(at += 2)] ?? '');
+      connection.commands.push(command);
+    }
+    this.serve(connection);
+  }
+
+  protected serve(connection: Connection, firstReply = ''): void {
+    let text = firstReply;
+    let reveals: Failover | undefined;
+    for (let next; !connection.wait && (next = connection.commands.shift());) {
+      text += this.execute(connection, next);
+      if (next[1] === 'MASTER') reveals = this.failover;
+    }
+    if (text) connection.send(text, reveals);
+  }
+
+  /** Returns the encoded reply, which is empty if the command blocks. */
+  protected abstract execute(connection: Connection, command: readonly string[]): string;
+
+  close(connection: Connection): void {
+    if (this.connections.delete(connection)) connection.end();
+  }
+
+  killClients(): void {
+    for (const connection of this.connections) this.close(connection);
+  }
+
+  /** Closes the connections of the client process, as a fault. */
+  breakConnections(): void {
+    this.world.network.noteCut(client, this.name);
+    this.killClients();
+  }
+
+  crash(): void {
+    if (this.state !== 'down') this.enter('down');
+    this.killClients();
+  }
+
+  freeze(): void {
+    if (this.state === 'up') this.enter('frozen');
+  }
+
+  thaw(): void {
+    if (this.state === 'frozen') this.enter('up');
+  }
+
+  abstract restart(): void;
+
+  revive(): void {
+    this.thaw();
+    this.restart();
+  }
+
+  protected enter(state: Server['state']): void {
+    if (this.state === 'up') this.silentSince = this.now;
+    this.hasFailed = true;
+    this.state = state;
+    this.since = this.now;
+    for (const read of this.#unread.splice(0)) this.receive(read);
+  }
+}
