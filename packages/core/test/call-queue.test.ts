@@ -337,7 +337,12 @@ describe('the result of a call', () => {
     await hold(fixture);
     const dueAt = performance.now() + 150;
     await eventually(() => performance.now() > dueAt);
-    return { outcome, reply: () => late.resolve(fakes.master.port) };
+    const reply = (): void => {
+      // The write advances the offset. Otherwise the replica's equal offset would confirm it.
+      fakes.master.offset++;
+      late.resolve(fakes.master.port);
+    };
+    return { outcome, reply };
   }
 
   it.each([
@@ -374,6 +379,7 @@ describe('the result of a call', () => {
     const call = async (): Promise<string> => {
       fakes.select(at(fakes.sentinels, 0), fakes.replica);
       promote(fixture);
+      fakes.master.offset++;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 120);
       return 'OK';
     };
