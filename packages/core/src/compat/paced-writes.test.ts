@@ -7,6 +7,7 @@ import fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { encodePipeline } from '../wire/resp/encoder.ts';
 import { PacedWrites } from './paced-writes.ts';
+import { fullLength } from './write-coalescer.ts';
 
 /** A writer on a socket that records what is written to it. */
 class FakeConnection {
@@ -183,9 +184,9 @@ describe('write coalescing', () => {
     expect((await connection.iteration()).all).toEqual(['c1d1c2d2']);
   });
 
-  it('sends a batch early when it fills the socket buffer', async () => {
+  it('sends a batch early when it is full', async () => {
     const connection = new FakeConnection();
-    const half = 'x'.repeat(connection.socket.writableHighWaterMark / 2);
+    const half = 'x'.repeat(fullLength / 2);
     const { during, all: sent } = await connection.iteration('a', half, half, half, half, 'b');
     expect(during).toEqual(['a', half + half, half + half]);
     expect(sent.join('')).toBe(`a${half}${half}${half}${half}b`);

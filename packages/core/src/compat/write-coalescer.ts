@@ -1,7 +1,7 @@
 import { nextTick } from '../clock.ts';
 
-/** The size of a socket's write buffer. */
-const fullLength = 16_384;
+/** The size of a full batch. It does not follow the socket's high-water mark, which depends on the version of Node.js. */
+export const fullLength = 16_384;
 
 /**
  * Combines the writes of one event-loop iteration, because a system call per command would dominate the cost. A lone
