@@ -53,14 +53,16 @@ test('close() right after a blocking command leaves no connection', async () => 
 });
 
 describe('after `requestTimeout`', () => {
-  test('a slow script is not run again, even with `repeat`', async () => {
-    const script = new Script(`
-      local function ms() local t = redis.call('TIME') return t[1] * 1000 + t[2] / 1000 end
-      local start = ms()
-      while ms() - start < 1000 do end
-      return redis.call('INCR', KEYS[1])`);
+  test('a delayed script is not run again, even with `repeat`', async () => {
+    const script = new Script(`return redis.call('INCR', KEYS[1])`);
+    // Loads the script, so that the first command of the next call runs it.
+    await connect(resolverOf(cluster)).invokeScript(script, { keys: ['loaded'] });
     const client = connect(resolverOf(cluster), { repeat: true, requestTimeout: 100 });
-    await expect(client.invokeScript(script, { keys: ['runs'] })).rejects.toThrow(TimeoutError);
+    await eventually(() => client.ping());
+    await master.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+    const [outcome] = await Promise.allSettled([client.invokeScript(script, { keys: ['runs'] })]);
+    await master.command('CLIENT', 'UNPAUSE');
+    expect(outcome).toEqual({ status: 'rejected', reason: expect.any(TimeoutError) as Error });
     await eventually(async () => expect(await client.get('runs')).toBe('1'));
   });
 

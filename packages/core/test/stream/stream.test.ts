@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
@@ -116,33 +117,44 @@ test('writes that wait at a paused master run once on the new one', async () => 
   await cluster.masterAfter(old);
 });
 
+/** Blocks this process while another one fails over, unpauses the old master, and waits until that has the keys. */
+function stallThroughFailover(old: ClusterNode, keys: string[]): void {
+  const script = `
+    const until = async ({ host, port }, command, accepts) => {
+      const socket = net.connect(port, host);
+      const send = async () => (socket.write(command + '\\r\\n'), String(await events.once(socket, 'data')));
+      while (!accepts(await send())) await timers.promises.setTimeout(10);
+      socket.destroy();
+    };
+    (async ({ name, sentinel, old, keys }) => {
+      await until(sentinel, 'SENTINEL FAILOVER ' + name, (reply) => reply.startsWith('+'));
+      await until(sentinel, 'SENTINEL GET-MASTER-ADDR-BY-NAME ' + name, (reply) => !reply.includes(old.port));
+      await until(old, 'CLIENT UNPAUSE', Boolean);
+      await until(old, 'EXISTS ' + keys.join(' '), (reply) => reply.startsWith(':' + keys.length));
+    })(JSON.parse(process.argv[1]));`;
+  const { name, sentinels } = cluster;
+  const job = { name, sentinel: sentinels[0], old: { host: old.host, port: old.port }, keys };
+  execFileSync(process.execPath, ['--eval', script, JSON.stringify(job)], { timeout: 30_000 });
+}
+
 test('a write that a replaced master ran during a stall is never acknowledged', async () => {
   const old = await cluster.settled();
   const [rejecting, resending] = [connect(), connect({ inFlight: 'resend' })];
   await Promise.all([rejecting.send('PING'), resending.send('PING')]);
   const address = await resolver.master();
-  // The scripts end after the promotion, and the process reads their replies together with the sentinel's events.
-  const slow = (key: string): string =>
-    `EVAL "local function ms() local t = redis.call('TIME') return t[1] * 1000 + t[2] / 1000 end local start = ms() while ms() - start < 700 do end return redis.call('INCR', '${key}')" 0`;
-  const started = cluster.failover();
-  await new Promise<void>((resolve) => {
-    const off = resolver.on('topology', ({ candidate }) => candidate && resolve(off()));
-  });
-  const replies = Promise.all([rejecting.send(slow('rejected')), resending.send(slow('resent'))]);
-  await new Promise((resolve) => process.nextTick(resolve));
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000);
+  await old.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+  const replies = Promise.all([rejecting.send('INCR rejected'), resending.send('INCR resent')]);
+  const blockedWrites = async (): Promise<unknown> =>
+    ((await old.command('CLIENT', 'LIST')) as string).match(/flags=b .* cmd=incr /g);
+  await eventually(async () => expect(await blockedWrites()).toHaveLength(2));
+  // The writes run after the promotion, and the process reads their replies together with the sentinel's events.
+  stallThroughFailover(old, ['rejected', 'resent']);
   const confirmed = confirmWrite(resolver, address);
   const [rejected, resent] = await replies;
-  const hasRunOnOld = (await old.command('EXISTS', 'rejected', 'resent')) !== 0;
-  await started;
   const master = await cluster.masterAfter(old);
   expect([resent, await master.command('GET', 'resent')]).toEqual([':1', '1']);
-  expect([rejected.split(' ')[0], await master.command('GET', 'rejected')]).toBeOneOf([
-    ['-IN_DOUBT', null],
-    [':1', '1'],
-  ]);
-  // If the hold came first, the old master has run neither script, and the offsets can prove that nothing is lost.
-  expect(hasRunOnOld && (await confirmed)).toBe(false);
+  expect([rejected.split(' ')[0], await master.command('GET', 'rejected')]).toEqual(['-IN_DOUBT', null]);
+  expect(await confirmed).toBe(false);
   expect(await confirmWrite(resolver, await resolver.master())).toBe(true);
 });
 
