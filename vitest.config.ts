@@ -9,12 +9,15 @@ const conditions = ['@switchmaster/source', 'module', 'node', 'development|produ
 const core = ['packages/core/test/**/*.test.ts'];
 /** In the testing package, the tests in src/ start servers too. */
 const onServers = ['{packages,apps}/*/test/**/*.test.ts', 'packages/testing/src/**/*.test.ts'];
-/** Importing a preload hook affects the whole process. */
+/** Importing a preload hook, or calling `register()`, affects the whole process. */
 const patching = [
+  'packages/ioredis/test/readme.test.ts',
   'packages/ioredis/test/register-idle.test.ts',
   'packages/node-redis/test/register.slow.test.ts',
 ];
 const units = ['{packages,apps}/*/src/**/*.test.ts', 'test/*.test.ts'];
+/** These tests only watch for new members of Node.js or of a peer, so only the daily workflow runs them. */
+const latest = ['packages/*/{src,test}/**/*.latest.test.ts'];
 
 function project(
   name: string,
@@ -43,8 +46,10 @@ const types: TestProjectInlineConfiguration = {
   },
 };
 
-function projectsOf(isShort: boolean): TestProjectInlineConfiguration[] {
-  const skipped = isShort ? ['**/*.slow.test.ts'] : [];
+function projectsOf(mode: string): TestProjectInlineConfiguration[] {
+  if (mode === 'latest') return [project('latest', latest, [])];
+  const isShort = mode === 'short';
+  const skipped = isShort ? [...latest, '**/*.slow.test.ts'] : latest;
   return [
     project('core', core, skipped),
     project('servers', onServers, [...core, ...patching, ...skipped]),
@@ -93,7 +98,7 @@ export default defineConfig(({ mode }) => ({
   resolve: { conditions },
   ssr: { resolve: { conditions } },
   test: {
-    projects: projectsOf(mode === 'short'),
+    projects: projectsOf(mode),
     sequence: { sequencer: ProjectSequencer },
     setupFiles: ['test/stall-retries.ts', 'test/restore-globals.ts'],
     // Reuse a worker for many files: reloading the clients and Nest for each file takes longer than most tests.

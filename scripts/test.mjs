@@ -1,6 +1,7 @@
-// pnpm test [--long | --all] [--watch] [Vitest arguments]
+// pnpm test [--long | --all | --latest] [--watch] [Vitest arguments]
 //   Runs the named files, or else all tests except the slow ones (*.slow.test.ts). --long includes the slow ones.
 //   --all also runs every client in every scenario. --reporter=default lists every file, as for named files.
+//   --latest runs only the tests that watch for new members of Node.js or of a peer (*.latest.test.ts).
 // pnpm test:browser [--screenshots] [Vitest arguments]
 //   Tests the example's page in Chromium. --screenshots regenerates the images of its README.
 
@@ -36,13 +37,15 @@ if (takeFlag('--browser')) {
 } else {
   const isAll = takeFlag('--all');
   const isLong = takeFlag('--long');
+  const isLatest = takeFlag('--latest');
   const isNamed = args.some((argument) => !argument.startsWith('-'));
-  const isShort = !isAll && !isLong && !isNamed;
+  const isShort = !isAll && !isLong && !isLatest && !isNamed;
   if (process.platform !== 'linux')
     process.stderr.write(
       'Only Linux is tested. Tests that need loopback addresses other than 127.0.0.1 are skipped here.\n',
     );
   if (isShort) args.push('--mode=short');
+  if (isLatest) args.push('--mode=latest');
   const level = isAll || isShort ? { SWITCHMASTER_TESTS: isAll ? 'all' : 'short' } : {};
   const reporter = isNamed ? 'default' : './test/quiet-reporter.ts';
   if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift(`--reporter=${reporter}`);

@@ -1,6 +1,6 @@
 name: latest
 
-# Tests the newest clients, command table, Keyv and Nest daily, so that we see a breaking change before users do.
+# Tests the newest Node.js, clients, command table, Keyv and Nest daily, so that we see a breaking change before users do.
 on:
   schedule:
     - cron: '0 5 * * *'
@@ -10,6 +10,17 @@ permissions:
   contents: read
 
 jobs:
+  new-members:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: latest
+      - run: npx --yes pnpm@12 update --recursive --latest @ioredis/commands
+      - run: npx --yes pnpm@12 test --latest
+
   clients:
     runs-on: ubuntu-latest
     timeout-minutes: 30

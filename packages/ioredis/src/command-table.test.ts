@@ -19,8 +19,7 @@ it("core's command table agrees with ioredis' on writes and replica reads", () =
   expect(isWrite('json.set')).toBe(true);
 });
 
-it("core's command table has every command. If not, run packages/core/scripts/generate-command-table.mjs", () => {
-  expect(list.filter((name) => !commandInfo(name).isKnown)).toEqual([]);
+it("core's command table agrees with ioredis' on blocking commands", () => {
   expect(list.filter((name) => commandInfo(name).isBlocking)).toEqual(blocking);
 });
 

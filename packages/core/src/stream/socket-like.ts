@@ -9,6 +9,9 @@ import type { StreamAddress } from './types.ts';
 /** Emitted instead of `finish` if some of what was written could not be sent. */
 export const unfinished: unique symbol = Symbol('unfinished');
 
+/** Older versions of Node.js lack this method. */
+type NewerSocket = Socket & { setTypeOfService?(tos: number): unknown };
+
 /** The members of `net.Socket`, for a stream whose sockets change. */
 export abstract class SocketLike extends Duplex {
   address: StreamAddress | undefined;
@@ -25,6 +28,7 @@ export abstract class SocketLike extends Duplex {
   timeout: number | undefined;
   #isRef = true;
   #keepAlive: Parameters<Socket['setKeepAlive']> | undefined;
+  #typeOfService: number | undefined;
   #activeAt = 0;
   #cancelTimer: (() => void) | undefined;
 
@@ -73,6 +77,21 @@ export abstract class SocketLike extends Duplex {
     return this;
   }
 
+  setTypeOfService(tos: number): this {
+    // Checked here, because a socket would throw only when the stream connects.
+    if (!Number.isInteger(tos) || tos < 0 || tos > 255)
+      throw new SwitchmasterError(
+        'INVALID_OPTION',
+        `\`tos\` must be an integer from 0 to 255, got ${inspect(tos)}.`,
+      );
+    this.#typeOfService = tos;
+    return this.configureSockets();
+  }
+
+  getTypeOfService(): number {
+    return this.#typeOfService ?? 0;
+  }
+
   setTimeout(timeoutMs: number, callback?: () => void): this {
     this.timeout = timeoutMs;
     this.stopTimeout();
@@ -106,9 +125,10 @@ export abstract class SocketLike extends Duplex {
   }
 
   protected configureSockets(): this {
-    for (const socket of this.sockets) {
+    for (const socket of this.sockets as readonly NewerSocket[]) {
       socket[this.#isRef ? 'ref' : 'unref']();
       if (this.#keepAlive) socket.setKeepAlive(...this.#keepAlive);
+      if (this.#typeOfService !== undefined) socket.setTypeOfService?.(this.#typeOfService);
     }
     return this;
   }

@@ -42,11 +42,13 @@ describe.each(kinds)('%s', (_, create) => {
     return events;
   }
 
-  test('has the public members of net.Socket', async () => {
+  test('has the public members that net.Socket has in Node.js 20', async () => {
     const socket = open();
     await once(socket, 'connect');
-    const members = Object.getOwnPropertyNames(Socket.prototype).filter((name) => !name.startsWith('_'));
-    expect([socket instanceof Duplex, members.filter((name) => !(name in socket))]).toEqual([true, []]);
+    const members = `address bufferSize bytesRead bytesWritten connect destroySoon localAddress localFamily localPort pending
+      readyState ref remoteAddress remoteFamily remotePort resetAndDestroy setKeepAlive setNoDelay setTimeout unref`;
+    const missing = members.split(/\s+/).filter((name) => !(name in socket));
+    expect([socket instanceof Duplex, missing]).toEqual([true, []]);
   });
 
   test('describes its connection and counts its bytes', async () => {
@@ -156,6 +158,36 @@ describe.each(kinds)('%s', (_, create) => {
 
   test('refuses a chunk of the wrong type', () => {
     expect(() => open().write(5 as never)).toThrow(expect.objectContaining({ code: 'ERR_INVALID_ARG_TYPE' }));
+  });
+});
+
+describe('the type of service', () => {
+  type WithTos = { setTypeOfService(tos: unknown): WithTos; getTypeOfService(): number };
+
+  test('is set on the current socket, and on the next one', async () => {
+    const { stream, send } = rawClient(resolver, { reconnect: true });
+    const subject = stream as unknown as WithTos;
+    const set = vi.fn<(this: Socket, tos: number) => void>();
+    // Not a spy, because older versions of Node.js lack the method.
+    const original: unknown = Reflect.get(Socket.prototype, 'setTypeOfService');
+    Reflect.set(Socket.prototype, 'setTypeOfService', set);
+    onTestFinished(() => {
+      if (original) Reflect.set(Socket.prototype, 'setTypeOfService', original);
+      else Reflect.deleteProperty(Socket.prototype, 'setTypeOfService');
+    });
+    const lastCall = (): unknown[] => [set.mock.contexts.at(-1)?.localPort, set.mock.lastCall];
+
+    const id = (await send('CLIENT ID')).slice(1);
+    expect([subject.getTypeOfService(), set.mock.calls]).toEqual([0, []]);
+    expect(subject.setTypeOfService(16).getTypeOfService()).toBe(16);
+    expect(lastCall()).toEqual([stream.localPort, [16]]);
+    await Promise.all([once(stream, 'move'), master.command('CLIENT', 'KILL', 'ID', id)]);
+    expect(lastCall()).toEqual([stream.localPort, [16]]);
+  });
+
+  test.each([-1, 256, 1.5, Number.NaN, '16'])('%o is refused before the stream connects', (tos) => {
+    const subject = rawClient(resolver).stream as unknown as WithTos;
+    expect(() => subject.setTypeOfService(tos)).toThrow('an integer from 0 to 255');
   });
 });
 
