@@ -75,6 +75,10 @@ const timeOut = (): Promise<never> =>
 
 const portOf = async ({ address }: Client): Promise<number> => address.port;
 
+const codeOf = (error: unknown): unknown => (error as NodeJS.ErrnoException).code;
+
+const never = (): Promise<never> => new Promise(() => {});
+
 /** A call that the test settles. */
 class PendingCall<T> {
   resolve!: (value: T) => void;
@@ -219,9 +223,10 @@ describe('calls through a client factory', () => {
     await using fixture = await createFixture({ masterTimeoutMs: 1000 });
     const { clients, created } = fixture;
     await clients.get();
-    void clients.run(() => new PendingCall().result, { blocking: true });
+    const blocked = clients.run(() => new PendingCall().result, { blocking: true }).catch(codeOf);
     await expect(clients.run(timeOut)).rejects.toThrow('timed out');
     expect(await clients.run(async () => created.map(({ closed }) => closed))).toEqual([true, false]);
+    expect(await blocked).toBe('IN_DOUBT');
   });
 
   it('do not overtake a call in flight after renew(), unless it is blocking', async () => {
@@ -395,6 +400,70 @@ describe('the result of a call', () => {
     await fixture.clients.close();
     await fixture.resolver.close();
     expect(await result).toBe('OK');
+  });
+});
+
+describe('a call that its library leaves pending', () => {
+  /** Starts a call whose first attempt only the test settles. */
+  async function startCall({ clients }: Fixture, options: RunOptions = {}) {
+    const first = new PendingCall<number>();
+    const ports: number[] = [];
+    const call = (client: Client): Promise<number> =>
+      ports.push(client.address.port) === 1 ? first.result : portOf(client);
+    const outcome = clients.run(call, options).catch(codeOf);
+    await eventually(() => expect(ports).toHaveLength(1));
+    return { first, ports, outcome };
+  }
+
+  it.each([
+    ['returns', undefined, () => {}],
+    ['never settles', undefined, never],
+    ['never settles', 'moved', never],
+    ['rejects', 'lost', timeOut],
+  ] as const)('is decided after a move if `close` %s (repeat: %s)', async (_, repeat, closeOld) => {
+    const close = (client: Client): unknown => client === fixture.created[0] && closeOld();
+    await using fixture: Fixture = await createFixture({ close, masterTimeoutMs: 3000 });
+    const { master, replica } = fixture.fakes;
+    const { first, ports, outcome } = await startCall(fixture, { repeat });
+    await hold(fixture);
+    promote(fixture);
+    expect(await outcome).toBe(repeat ? replica.port : 'IN_DOUBT');
+    // Too late to cause another attempt.
+    first.reject(new ClassifiedError('refused'));
+    await new Promise(setImmediate);
+    await fixture.clients.run(portOf);
+    expect(ports).toEqual(repeat ? [master.port, replica.port] : [master.port]);
+  });
+
+  it('does not wait for `close` after a move', async () => {
+    const closed = new PendingCall<void>();
+    await using fixture = await createFixture({ close: () => closed.result, masterTimeoutMs: 600_000 });
+    const { outcome } = await startCall(fixture);
+    await hold(fixture);
+    promote(fixture);
+    expect(await outcome).toBe('IN_DOUBT');
+    closed.resolve();
+  });
+
+  it('is not in doubt if the old master refuses it after `close` has returned', async () => {
+    await using fixture = await createFixture();
+    const { first, outcome } = await startCall(fixture);
+    await hold(fixture);
+    promote(fixture);
+    await fixture.clients.run(portOf);
+    first.reject(new ClassifiedError('refused'));
+    expect(await outcome).toBe(fixture.fakes.replica.port);
+  });
+
+  it.each([
+    ['returns', () => {}],
+    ['never settles', never],
+  ])('is in doubt after the factory has closed, if `close` %s', async (_, close) => {
+    await using fixture = await createFixture({ close, masterTimeoutMs: 300 });
+    await fixture.clients.get();
+    const { outcome } = await startCall(fixture, { repeat: 'lost' });
+    await fixture.clients.close();
+    expect(await outcome).toBe('IN_DOUBT');
   });
 });
 

@@ -6,7 +6,7 @@ import { SwitchmasterError } from '../errors.ts';
 import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import { createCloseController, linkSignals } from '../waiters.ts';
-import type { ClientHandle } from './client-handle.ts';
+import { abandoned, type ClientHandle } from './client-handle.ts';
 import type { ClientManager, ReadyHandle } from './client-manager.ts';
 import { retryAfter, type Retry } from './retry-policy.ts';
 import type { CallFailure, ClientFactory, FactorySettings, RunOptions } from './types.ts';
@@ -151,17 +151,22 @@ export class CallQueue<Client> {
       handle.replyReceived(sentAt);
       handle.results.check((isSafe) => {
         if (isSafe) call.resolve(result);
-        else this.#retryOrReject(call, handle, 'lost', inDoubt(handle), true);
+        else this.#retryOrReject(call, handle, 'lost', inDoubt(handle, true), true);
       });
     };
     const onError = (error: unknown): void => {
+      if (error === abandoned) {
+        const hasMoved = handle.generation !== this.#clients.generation;
+        return this.#retryOrReject(call, handle, 'lost', inDoubt(handle, hasMoved), hasMoved);
+      }
       const failure = this.#settings.classifyError(error);
       if (failure) return this.#onFailure(call, handle, failure, error, handle.replies === repliesBefore);
       handle.replyReceived(sentAt);
       call.reject(error);
     };
     handle.callStarted(sentAt === undefined);
-    void invoke(call, handle.ready.client)
+    void handle
+      .track(invoke(call, handle.ready.client))
       .then(onResult, onError)
       .catch(call.reject)
       .then(() => handle.callEnded(sentAt));
@@ -238,7 +243,10 @@ function invoke<Client>({ run }: Call<Client>, client: Client): Promise<unknown>
   }
 }
 
-function inDoubt({ address }: ClientHandle<unknown>): SwitchmasterError {
-  const message = `Master ${formatAddress(address)} may have been replaced before the call was replicated, so whether the call took effect is unknown. Check before you retry it.`;
+function inDoubt({ address }: ClientHandle<unknown>, hasMoved: boolean): SwitchmasterError {
+  const problem = hasMoved
+    ? `Master ${formatAddress(address)} may have been replaced before the call was replicated`
+    : `The client for master ${formatAddress(address)} was closed before the call finished`;
+  const message = `${problem}, so whether the call took effect is unknown. Check before you retry it.`;
   return new SwitchmasterError('IN_DOUBT', message);
 }

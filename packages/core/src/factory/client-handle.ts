@@ -2,7 +2,7 @@ import { LatencyTracker } from '../connection/latency-tracker.ts';
 import { StallGate } from '../event-loop/stall-gate.ts';
 import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
 import type { NodeAddress } from '../address.ts';
-import { after, now } from '../clock.ts';
+import { after, deadline, keepProcessAlive, now } from '../clock.ts';
 import { msSinceLastPoll } from '../event-loop/event-loop-lag.ts';
 import type { ResultGate } from '../connection/result-gate.ts';
 
@@ -16,6 +16,9 @@ export interface HandleOptions {
 
 /** Which calls to wait for. A blocking call may never end. */
 export type CallSelection = 'all' | 'non-blocking';
+
+/** What {@link ClientHandle.track} rejects with if a closed client has left the call pending. */
+export const abandoned: unique symbol = Symbol('abandoned');
 
 /** Tracks one client for one master, and its calls in flight, from creation until close. */
 export class ClientHandle<Client> {
@@ -33,6 +36,7 @@ export class ClientHandle<Client> {
   readonly #stallGate: StallGate = new StallGate(() => this.#wake());
   readonly #latency: LatencyTracker = new LatencyTracker();
   readonly #idleChecks = new Set<() => void>();
+  readonly #rejectors = new Set<(reason: typeof abandoned) => void>();
   #inFlight = 0;
   #blocking = 0;
   #isPaused = false;
@@ -77,7 +81,7 @@ export class ClientHandle<Client> {
       const check = (): void => {
         if (this.#inFlight === (calls === 'all' ? 0 : this.#blocking)) done();
       };
-      const cancelTimeout = timeoutMs === undefined ? undefined : after(timeoutMs, done);
+      const cancelTimeout = timeoutMs === undefined ? undefined : deadline(timeoutMs, done);
       this.#idleChecks.add(check);
       check();
     });
@@ -90,6 +94,22 @@ export class ClientHandle<Client> {
       this.#isPaused = false;
       this.#wake();
     });
+  }
+
+  /** Settles like `result`, unless the call is abandoned first. */
+  track(result: Promise<unknown>): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      this.#rejectors.add(reject);
+      void result.then(resolve, reject).then(() => this.#rejectors.delete(reject));
+    });
+  }
+
+  /** Abandons the calls that are still in flight after `timeoutMs`. Some libraries never settle them once closed. */
+  async abandonCallsAfter(timeoutMs: number): Promise<void> {
+    const releaseProcess = keepProcessAlive();
+    await this.idle('all', timeoutMs);
+    releaseProcess();
+    for (const reject of this.#rejectors) reject(abandoned);
   }
 
   callStarted(isBlocking: boolean): void {

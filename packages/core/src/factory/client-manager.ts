@@ -17,6 +17,9 @@ const createRetryMs = 50;
 /** After a move, the old client's calls get this long to fail, so that they are resent before newer calls. */
 const moveDrainMs = 100;
 
+/** How long calls may stay in flight after a move, or after their client has closed. A late reply or error is more exact. */
+const abandonAfterMs = 1000;
+
 /** Creates and closes clients. One of them is in use at a time. */
 export class ClientManager<Client> {
   /** The error of the last failed attempt to create a client. */
@@ -60,6 +63,7 @@ export class ClientManager<Client> {
     const isInUse = this.#current !== undefined || this.#cancelRetry !== undefined;
     this.generation++;
     this.#earlierCalls = this.#current?.idle('non-blocking', moveDrainMs);
+    for (const handle of [...this.#open, ...this.#closing]) void handle.abandonCallsAfter(abandonAfterMs);
     void this.closeAll();
     if (isInUse) this.#current = this.#create(to);
   }
@@ -78,7 +82,8 @@ export class ClientManager<Client> {
    */
   replaceUnresponsive(old: ClientHandle<Client>): void {
     const { masterTimeoutMs } = this.#settings;
-    const closed = old.idle('all', masterTimeoutMs).then(() => atMost(masterTimeoutMs, this.#close(old)));
+    const close = (): Promise<void> => this.#close(old).then(() => old.idle('all'));
+    const closed = old.idle('all', masterTimeoutMs).then(() => atMost(masterTimeoutMs, close()));
     this.#replace(old, closed);
   }
 
@@ -101,10 +106,13 @@ export class ClientManager<Client> {
     this.#closing.add(handle);
     handle.retire();
     try {
-      await this.#settings.close(await handle.client);
+      const closed = Promise.resolve(this.#settings.close(await handle.client));
+      // A `close` that waits for the replies of a hung master never settles.
+      await atMost(this.#settings.masterTimeoutMs, closed).finally(keepProcessAlive());
     } catch {
       // The client is no longer used either way.
     }
+    void handle.abandonCallsAfter(abandonAfterMs);
     await handle.results.drained();
     this.#closing.delete(handle);
   }
@@ -170,10 +178,10 @@ function isWritable(topology: TopologySnapshot, address: NodeAddress): boolean {
   return verified && (phase === 'following' || phase === 'provisional') && isMaster(topology, address);
 }
 
-/** Resolves with `work`, or after `timeoutMs`. */
-function atMost(timeoutMs: number, work: Promise<void>): Promise<void> {
-  return new Promise((resolve) => {
+/** Settles with `work`, or resolves after `timeoutMs`. */
+function atMost(timeoutMs: number, work: Promise<unknown>): Promise<void> {
+  return new Promise((resolve, reject) => {
     const cancel = after(timeoutMs, resolve);
-    void work.then(cancel).then(resolve);
+    work.finally(cancel).then(() => resolve(), reject);
   });
 }

@@ -12,7 +12,7 @@ export interface ClientFactoryOptions<Client> {
     address: NodeAddress,
     connectionOptions: () => Promise<NodeConnectionOptions>,
   ) => Client | Promise<Client>;
-  /** Closes a client that is no longer used. Errors are ignored. */
+  /** Closes a client that is no longer used. It is awaited for at most `masterTimeoutMs`, and its errors are ignored. */
   readonly close: (client: Client) => unknown;
   /**
    * Tells the factory whether an error from a call or from `create` points to a problem with the master. Return
@@ -80,7 +80,8 @@ export interface ClientFactory<Client> extends AsyncDisposable {
   /**
    * Runs `call` with the current master's client. Calls are queued in order while there is no master or traffic is held,
    * so a planned failover neither loses nor fails any. A result from a master that may already have been replaced, as
-   * after an event-loop stall, is never returned: the call is retried if `repeat` is `moved` or `lost`.
+   * after an event-loop stall, is never returned: the call is retried if `repeat` is `moved` or `lost`. So is a call that
+   * is still in flight a second after the move.
    *
    * @throws SwitchmasterError `IN_DOUBT` if such a call is not retried, and like {@link get} after `masterTimeoutMs`. Also
    * rethrows errors from `call`.
@@ -92,8 +93,8 @@ export interface ClientFactory<Client> extends AsyncDisposable {
   /** Creates a new client for the same master, such as after a password change. The old one is closed after its last call. */
   renew(): void;
   /**
-   * Closes the current client, or one that is still being created once it is ready. Queued calls reject with `reason`. The
-   * resolver stays open.
+   * Closes the current client, or one that is still being created once it is ready. Queued calls reject with `reason`, and
+   * calls that are still in flight a second later with `IN_DOUBT`. The resolver stays open.
    */
   close(reason?: Error): Promise<void>;
 }
