@@ -541,6 +541,9 @@ importers:
       pure-rand:
         specifier: ^8.4.2
         version: 8.4.2
+      redis:
+        specifier: ^4.7.1
+        version: 4.7.1
       redis-parser:
         specifier: ^3.0.0
         version: 3.0.0
