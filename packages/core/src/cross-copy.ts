@@ -52,7 +52,7 @@ export function nextId(): string {
 
 /**
  * The earliest time at which a failover known to the resolver can promote a replica. A custom resolver predicts none, and
- * neither does one from an older copy. `readAt` is when the reply that is being checked was read. Default: now.
+ * neither does one from an older copy. The resolver records an acknowledgement at `readAt`. Default: now.
  */
 export function safeUntilOf(
   resolver: object & { [safeUntilBrand]?: (readAt?: number) => number },
@@ -67,6 +67,11 @@ export function safeUntilOf(
     'a write can be lost if the process stalls in a planned failover',
   );
   return Infinity;
+}
+
+/** Like {@link safeUntilOf}, but records no acknowledgement: every copy ignores a reply that was read at `-Infinity`. */
+export function peekSafeUntilOf(resolver: object): number {
+  return safeUntilOf(resolver, -Infinity);
 }
 
 export function confirmUntilOf(resolver: object & { [confirmUntilBrand]?: () => number }): number {

@@ -1,6 +1,6 @@
 import { now } from '../clock.ts';
 import { replyCheckFacts } from '../connection/reply-gate.ts';
-import { allowsReads, confirmUntilOf, safeUntilOf, shared } from '../cross-copy.ts';
+import { allowsReads, confirmUntilOf, peekSafeUntilOf, shared } from '../cross-copy.ts';
 import type { Facts, Moves } from '../engine/events.ts';
 import { publishDelayMs } from '../engine/sending/publish-delay.ts';
 import { diagnose } from '../resolver/diagnose.ts';
@@ -30,11 +30,6 @@ export function factsOf(resolver: Resolver): ResolverFacts {
 export function remainingPublishDelayMs(resolver?: Resolver): number {
   const planned = resolver ? byResolver.get(resolver)?.moves().planned : lastPlannedMove;
   return planned ? Math.max(0, planned.movedAt + publishDelayMs - now()) : 0;
-}
-
-/** `Infinity` unless traffic is held for a promotion. `-Infinity` keeps the resolver from recording an acknowledgement. */
-function earliestPromotion(resolver: Resolver): number {
-  return safeUntilOf(resolver, -Infinity);
 }
 
 function createFacts(resolver: Resolver): ResolverFacts {
@@ -77,7 +72,7 @@ function createFacts(resolver: Resolver): ResolverFacts {
     polledThrough,
     isPromotionExpected,
     msSinceLastPoll,
-    awaitsPromotion: () => earliestPromotion(resolver) !== Infinity,
+    awaitsPromotion: () => peekSafeUntilOf(resolver) !== Infinity,
     confirmUntil: () => confirmUntilOf(resolver),
     allowsReads: () => allowsReads(resolver),
     lastStallAt(at) {
