@@ -14,6 +14,7 @@ import {
 
 const tlsTexts = ['ca', 'cert', 'key', 'servername'] as const;
 const tlsSwitches = ['TLS_ENABLED', 'ENABLE_TLS', 'USE_TLS', 'SSL', 'USE_SSL'];
+const sentinelSwitches = ['SENTINEL_ENABLED', 'ENABLE_SENTINEL', 'USE_SENTINEL'];
 
 /**
  * Messages about the variables that are set but not applied, other than by a documented precedence. They are warnings
@@ -118,34 +119,48 @@ function intendedUsername({ url, sentinels = url, node }: DeploymentEnvironment)
   return isPassword ? undefined : login?.split(':')[0];
 }
 
-/** Other programs read these variables. They are named unless their value is in effect anyway. */
-function unsupportedNames(
-  env: Environment,
+/** Variables that other programs read for one setting. */
+interface UnsupportedSetting {
+  /** The names without `REDIS_`. */
+  readonly suffixes: readonly string[];
+  readonly parse: (text: string) => unknown;
+  readonly inEffect: unknown;
+  /** The variable to use instead. The choice between Sentinel and a standalone node has none: the address decides. */
+  readonly instead?: string;
+}
+
+function unsupportedSettings(
   { node, sentinel, database }: DeploymentEnvironment,
   { kind, url }: Location,
-): string[] {
+): UnsupportedSetting[] {
   const usesTls = (server: ServerSettings): boolean =>
     url?.secure || (server.tls ?? tlsTexts.some((key) => server[key] !== undefined));
-  const use = (name: string): string => `the variable for this setting is ${name}`;
-  const byAddress = `${locationVariable(env)} names ${kind === 'node' ? 'a standalone node' : 'sentinels'}`;
-  const variables: [names: string[], reason: string, parse: (text: string) => unknown, inEffect: unknown][] =
-    [
-      [['USER'], use('REDIS_USERNAME'), String, node.username ?? url?.credentials.username ?? 'default'],
-      [['DATABASE', 'SENTINEL_DB'], use('REDIS_DB'), Number, url?.database ?? database ?? 0],
-      [tlsSwitches, use('REDIS_TLS'), onOrOff, usesTls(node)],
-      [tlsSwitches.map((name) => `SENTINEL_${name}`), use('REDIS_SENTINEL_TLS'), onOrOff, usesTls(sentinel)],
-      [['SENTINEL_ENABLED', 'ENABLE_SENTINEL', 'USE_SENTINEL'], byAddress, onOrOff, kind === 'sentinel'],
-      [['MODE'], byAddress, (text) => /sentinel|cluster/.exec(text.toLowerCase())?.[0] ?? 'node', kind],
-    ];
-  return variables.flatMap(([suffixes, reason, parse, inEffect]) => {
+  const username = node.username ?? url?.credentials.username ?? 'default';
+  const db = url?.database ?? database ?? 0;
+  const parseMode = (text: string): string => /sentinel|cluster/.exec(text.toLowerCase())?.[0] ?? 'node';
+  // A file that also serves a standalone node keeps its settings for Sentinel, which are not meant to apply.
+  const ifSentinel = (suffixes: string[]): string[] => (kind === 'sentinel' ? suffixes : []);
+  const databases = ['DATABASE', ...ifSentinel(['SENTINEL_DB'])];
+  const sentinelTls = ifSentinel(tlsSwitches.map((name) => `SENTINEL_${name}`));
+  return [
+    { suffixes: ['USER'], parse: String, inEffect: username, instead: 'REDIS_USERNAME' },
+    { suffixes: databases, parse: Number, inEffect: db, instead: 'REDIS_DB' },
+    { suffixes: tlsSwitches, parse: onOrOff, inEffect: usesTls(node), instead: 'REDIS_TLS' },
+    { suffixes: sentinelTls, parse: onOrOff, inEffect: usesTls(sentinel), instead: 'REDIS_SENTINEL_TLS' },
+    { suffixes: sentinelSwitches, parse: onOrOff, inEffect: kind === 'sentinel' },
+    { suffixes: ['MODE'], parse: parseMode, inEffect: kind },
+  ];
+}
+
+/** The variables of other programs are named unless their value is in effect anyway. */
+function unsupportedNames(env: Environment, settings: DeploymentEnvironment, location: Location): string[] {
+  const byAddress = `${locationVariable(env)} names ${location.kind === 'node' ? 'a standalone node' : 'sentinels'}`;
+  return unsupportedSettings(settings, location).flatMap(({ suffixes, parse, inEffect, instead }) => {
     const differs = (text: string): boolean => text !== '' && parse(text) !== inEffect;
-    // A file that also serves a standalone node keeps its settings for Sentinel, which are not meant to apply.
-    const isMeant = (suffix: string): boolean =>
-      kind === 'sentinel' || reason === byAddress || !suffix.startsWith('SENTINEL_');
-    const names = suffixes.filter(isMeant).map((suffix) => `REDIS_${suffix}`);
+    const names = suffixes.map((suffix) => `REDIS_${suffix}`);
     return ignored(
       names.filter((name) => differs(String(env[name] ?? '').trim())),
-      reason,
+      instead ? `the variable for this setting is ${instead}` : byAddress,
     );
   });
 }
