@@ -2,7 +2,7 @@ import { formatAddress } from '@switchmaster/core';
 import { formatPause, pauseOf } from '../pause/state.ts';
 import { credentialsHint } from './connection-failure.ts';
 import { failureReason, sentence } from './format.ts';
-import { isFailingOver, masterState } from './outage.ts';
+import { isFailingOver, masterState } from './master-state.ts';
 import { nodeDown } from './rules/node-down.ts';
 import { refusesWrites } from './rules/refuses-writes.ts';
 import { staleMaster } from './rules/stale-master.ts';

@@ -1,5 +1,5 @@
 import { type RenderedAdvice, renderAdvice } from './advice.ts';
-import { masterIsHealthy } from './outage.ts';
+import { masterIsHealthy } from './preconditions.ts';
 import { severities, type Finding, type Rule, type Severity } from './rule.ts';
 import { rules } from './rules/index.ts';
 import type { Snapshot } from './snapshot.ts';

@@ -1,6 +1,6 @@
 import { escapeGlob } from '../quote.ts';
 import { type Advice, runAt } from './advice.ts';
-import { masterIsHealthy, otherNodesAreUp } from './outage.ts';
+import { masterIsHealthy, otherNodesAreUp } from './preconditions.ts';
 import { monitoringSentinels, type NodeSnapshot, type Snapshot } from './snapshot.ts';
 
 /** Long enough for a sentinel to rediscover the other sentinels and the replicas. */

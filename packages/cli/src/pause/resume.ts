@@ -1,7 +1,7 @@
 import { formatAddress } from '@switchmaster/core';
 import type { Deployment } from '../deployment.ts';
 import { duration, list } from '../doctor/format.ts';
-import { wasSeenRecently } from '../doctor/outage.ts';
+import { wasSeenRecently } from '../doctor/master-state.ts';
 import {
   addressesOf,
   isQueryable,

@@ -6,13 +6,8 @@ import { type Command, formatCommand, nodePassword } from '../doctor/advice.ts';
 import { collectSnapshot } from '../doctor/collect.ts';
 import { headlineOf } from '../doctor/headline.ts';
 import { sentinelNodePassword } from '../doctor/monitoring.ts';
-import {
-  hasUnrelatedData,
-  isFailingOver,
-  keyCount,
-  masterState,
-  replicasAheadOfMaster,
-} from '../doctor/outage.ts';
+import { isFailingOver, masterState } from '../doctor/master-state.ts';
+import { hasUnrelatedData, keyCount, replicasAheadOfMaster } from '../doctor/replication-history.ts';
 import { replicaLink } from '../doctor/rules/replica-link.ts';
 import { type Diagnosis, runRules } from '../doctor/run-rules.ts';
 import { masterOf, type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';

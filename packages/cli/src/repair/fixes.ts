@@ -1,5 +1,5 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
-import { hasUnrelatedData } from '../doctor/outage.ts';
+import { hasUnrelatedData } from '../doctor/replication-history.ts';
 import {
   hasFlag,
   isQueryable,

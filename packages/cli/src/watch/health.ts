@@ -4,7 +4,7 @@ import type { ConnectionOptions } from '../connection-options.ts';
 import { openDeployment } from '../deployment.ts';
 import { collectSnapshot } from '../doctor/collect.ts';
 import { type Headline, headlineOf } from '../doctor/headline.ts';
-import { wasSeenRecently } from '../doctor/outage.ts';
+import { wasSeenRecently } from '../doctor/master-state.ts';
 import { isUnresponsive, type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';
 import { clockMs } from './event.ts';
 import type { Feed } from './feed.ts';

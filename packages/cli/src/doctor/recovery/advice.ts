@@ -1,7 +1,8 @@
 import { formatAddress, sameAddress } from '@switchmaster/core';
 import type { Advice } from '../advice.ts';
 import { count, list, plural } from '../format.ts';
-import { isFailingOver, keyCount, masterState, sharesReplicationId } from '../outage.ts';
+import { isFailingOver, masterState } from '../master-state.ts';
+import { keyCount, sharesReplicationId } from '../replication-history.ts';
 import {
   addressesOf,
   isLoading,

@@ -8,7 +8,7 @@ import {
 } from '@switchmaster/core/internal';
 import { toNumber } from '../../replies.ts';
 import { knownSentinelCount } from '../monitoring.ts';
-import { offsetOf } from '../outage.ts';
+import { offsetOf } from '../replication-history.ts';
 import {
   hasFlag,
   isQueryable,

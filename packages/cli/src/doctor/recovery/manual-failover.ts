@@ -1,7 +1,7 @@
 import { sameAddress } from '@switchmaster/core';
 import { type Advice, replicate, runAt } from '../advice.ts';
 import { monitorMaster } from '../monitoring.ts';
-import { sharesReplicationId } from '../outage.ts';
+import { sharesReplicationId } from '../replication-history.ts';
 import { masterOf, monitoringSentinels, type NodeSnapshot, type Snapshot } from '../snapshot.ts';
 import { oldMasterWarnings } from './old-master-warnings.ts';
 

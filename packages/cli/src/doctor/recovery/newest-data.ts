@@ -1,6 +1,6 @@
 import { sameAddress } from '@switchmaster/core';
 import { toNumber } from '../../replies.ts';
-import { keyCount, offsetOf, sharesReplicationId, wasReplica } from '../outage.ts';
+import { keyCount, offsetOf, sharesReplicationId, wasReplica } from '../replication-history.ts';
 import {
   isLoading,
   isQueryable,

@@ -1,6 +1,6 @@
 import { addressKey, formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
 import { list } from '../format.ts';
-import { isProcessDown } from '../outage.ts';
+import { isProcessDown } from '../master-state.ts';
 import { isLoading, isQueryable, type NodeSnapshot, type Snapshot } from '../snapshot.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { backupNote } from '../outage.ts';
+import { backupNote } from '../replication-history.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf } from '../snapshot.ts';
 import { list } from '../format.ts';

@@ -7,7 +7,7 @@ import {
 } from '@switchmaster/core/internal';
 import { toAddress, toNumber } from '../../replies.ts';
 import { groupBy, list, plural } from '../format.ts';
-import { masterState } from '../outage.ts';
+import { masterState } from '../master-state.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, hasFlag, monitoringSentinels, type SentinelSnapshot } from '../snapshot.ts';
 

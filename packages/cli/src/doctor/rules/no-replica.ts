@@ -1,4 +1,4 @@
-import { masterState } from '../outage.ts';
+import { masterState } from '../master-state.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, masterOf, replicasOf } from '../snapshot.ts';
 import { count } from '../format.ts';

@@ -1,6 +1,6 @@
 import { formatAddress } from '@switchmaster/core';
 import { resetSentinels } from '../sentinel-reset.ts';
-import { type MasterState, masterState } from '../outage.ts';
+import { type MasterState, masterState } from '../master-state.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { isDown, masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';

@@ -1,4 +1,5 @@
-import { isMasterOutdated, masterState, replicasAheadOfMaster } from '../outage.ts';
+import { masterState } from '../master-state.ts';
+import { isMasterOutdated, replicasAheadOfMaster } from '../replication-history.ts';
 import { outdatedMasterAdvice } from '../recovery/outdated-master.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {

@@ -1,5 +1,5 @@
 import { type Command, runAt, persist } from '../advice.ts';
-import { backupNote } from '../outage.ts';
+import { backupNote } from '../replication-history.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,

@@ -1,13 +1,8 @@
 import { formatAddress } from '@switchmaster/core';
 import { type Advice, replicate } from '../advice.ts';
-import {
-  deletionQuestion,
-  hasUnrelatedData,
-  keyCount,
-  masterIsHealthy,
-  masterState,
-  sentinelsAgree,
-} from '../outage.ts';
+import { masterState } from '../master-state.ts';
+import { masterIsHealthy, sentinelsAgree } from '../preconditions.ts';
+import { deletionQuestion, hasUnrelatedData, keyCount } from '../replication-history.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { resetSentinels } from '../sentinel-reset.ts';

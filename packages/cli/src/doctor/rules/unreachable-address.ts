@@ -1,5 +1,5 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
-import { masterState } from '../outage.ts';
+import { masterState } from '../master-state.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   hasFlag,

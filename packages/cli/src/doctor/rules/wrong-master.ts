@@ -1,6 +1,7 @@
 import { formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
 import { replicate } from '../advice.ts';
-import { deletionQuestion, hasUnrelatedData, masterIsHealthy, sentinelsAgree } from '../outage.ts';
+import { masterIsHealthy, sentinelsAgree } from '../preconditions.ts';
+import { deletionQuestion, hasUnrelatedData } from '../replication-history.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { isSameProcess, masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
 
