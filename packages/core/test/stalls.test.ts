@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { now } from '../src/clock.ts';
 import { monitorEventLoop } from '../src/event-loop/event-loop-lag.ts';
-import { fullPoll } from '../src/event-loop/poll-clock.ts';
 import { lastStallAt, noteTimer } from '../src/event-loop/stalls.ts';
+import { fullPoll } from './full-poll.ts';
 
 test('a stall is known in its own iteration, and afterwards', async () => {
   onTestFinished(monitorEventLoop());

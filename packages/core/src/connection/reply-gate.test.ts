@@ -1,9 +1,10 @@
 import { expect, test, vi } from 'vitest';
+import { fullPoll } from '../../test/full-poll.ts';
 import { now } from '../clock.ts';
 import { confirmedThroughBrand, confirmUntilBrand, safeUntilBrand } from '../cross-copy.ts';
 import { scheduleHold } from '../event-loop/due-holds.ts';
 import { expectPromotion } from '../event-loop/event-loop-lag.ts';
-import { fullPoll, polledThrough } from '../event-loop/poll-clock.ts';
+import { polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import { knownThrough, ReplyGate } from './reply-gate.ts';
 import { confirmWrite, ResultGate } from './result-gate.ts';

@@ -2,13 +2,13 @@ import { stat } from 'node:fs/promises';
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { fullPoll } from '../../test/full-poll.ts';
 import { untilClockIsQuiet } from '../../test/quiet-clock.ts';
 import { now } from '../clock.ts';
 import {
   advancePollClock,
   busyMsSincePoll,
   followPollClock,
-  fullPoll,
   keepPollClockRecent,
   lastPoll,
   markYield,
@@ -56,12 +56,6 @@ test.each([
   const { at } = markYield(now() - 60);
   await advance();
   expect(polledThrough() >= at).toBe(counts);
-});
-
-test('fullPoll() covers everything up to its call', async () => {
-  const start = now();
-  await fullPoll();
-  expect(polledThrough()).toBeGreaterThanOrEqual(start);
 });
 
 test.each([

@@ -90,12 +90,6 @@ export function keepPollClockRecent(at: number): void {
   if (at - processed.at > recentMs) advancePollClock();
 }
 
-/** Resolves when everything that has arrived by now has been processed. */
-export async function fullPoll(): Promise<void> {
-  const start = now();
-  while (polledThrough() < start) await new Promise<void>((resolve) => advancePollClock(resolve));
-}
-
 /** Advances the clock frequently for `durationMs`, so that the age of the next sentinel event is known precisely. */
 export function refreshPollClock(durationMs: number): void {
   const isRefreshing = refreshUntil !== -Infinity;

@@ -6,9 +6,10 @@ import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { now } from '../../src/clock.ts';
 import { createFailoverStream, type Follower, type Resolver } from '../../src/index.ts';
 import { scheduleHold } from '../../src/event-loop/due-holds.ts';
-import { fullPoll, polledThrough, recentMs } from '../../src/event-loop/poll-clock.ts';
+import { polledThrough, recentMs } from '../../src/event-loop/poll-clock.ts';
 import type { AdapterStreamOptions } from '../../src/stream/options.ts';
 import { markAddress } from '../../src/wire/socket-address.ts';
+import { fullPoll } from '../full-poll.ts';
 import { untilClockIsQuiet } from '../quiet-clock.ts';
 import { assertNoLeaks } from '../support.ts';
 
