@@ -104,25 +104,32 @@ test('a shutdown hook that waits for Redis does not block shutdown during an out
 });
 
 test.each([
-  ['killed', 'kill'],
-  ['frozen', 'freeze'],
-] as const)('commands that nothing handles do not end a shutdown while Redis is %s', async (_, fault) => {
-  await using small = await startCluster({ replicas: 0, sentinels: 1 });
-  const program = new Program(carelessApp, [`127.0.0.1:${small.sentinels[0]?.port}`]);
-  await program.whileRunning(eventually(() => program.stdout.includes('started'), { timeoutMs: 30_000 }));
-  for (const member of [...small.nodes, ...small.sentinels]) await small[fault](member);
-  program.child.stdin?.end();
-  expect([await program.end(), program.stderr]).toEqual([0, '']);
-  expect(program.stdout.trim().split('\n')).toEqual([
-    'started',
-    ...[...libraries, pool].flatMap(({ name }) => [
-      `${name}: awaited commands are rejected, rejected`,
-      'unhandled: unrelated',
-      `${name}: closed, and logged true`,
-    ]),
-    'unhandled: Connection is closed.',
-  ]);
-});
+  ['writes', 'kill', 1],
+  ['writes', 'freeze', 1],
+  ['unsubscribes', 'kill', 0],
+  ['unsubscribes', 'freeze', 0],
+] as const)(
+  'unhandled %s after a %s let the hooks finish, with exit code %i',
+  async (commands, fault, code) => {
+    await using small = await startCluster({ replicas: 0, sentinels: 1 });
+    const program = new Program(carelessApp, [commands, `127.0.0.1:${small.sentinels[0]?.port}`]);
+    await program.whileRunning(eventually(() => program.stdout.includes('started'), { timeoutMs: 30_000 }));
+    for (const member of [...small.nodes, ...small.sentinels]) await small[fault](member);
+    program.child.stdin?.end();
+    expect([await program.end(), program.stderr]).toEqual([
+      code,
+      expect.stringMatching(code ? /closed/ : /^$/),
+    ]);
+    expect(program.stdout.trim().split('\n')).toEqual([
+      'started',
+      ...[...libraries, pool].flatMap(({ name }) => [
+        `${name}: awaited commands are rejected, rejected`,
+        `${name}: closed, and logged ${code === 1}`,
+      ]),
+      'listeners: 0',
+    ]);
+  },
+);
 
 test('an open request outlasts a failover, unless `shutdownTimeoutMs` is set', async () => {
   await using small = await startCluster({ replicas: 1, sentinels: 1 });

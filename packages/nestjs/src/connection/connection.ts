@@ -9,6 +9,7 @@ import { logEvents } from './log-events.ts';
 import { untilMaster } from './shutdown.ts';
 import { messageOf, untilReady } from './startup.ts';
 import { isClosedError } from './unhandled-rejections.ts';
+import { resolveUnsubscribes } from './unsubscribe.ts';
 
 /**
  * Creates the resolver and chooses the client drivers of a connection. In tests, `replaceRedis()` supplies
@@ -80,8 +81,10 @@ export class Connection implements ClientSource {
     });
     this.#clients.add(client);
     if (name === undefined) this.#defaultClient = client.instance;
-    if (!factories.createsMocks)
+    if (!factories.createsMocks) {
+      resolveUnsubscribes(client.instance, driver.library, () => this.#closing !== undefined);
       client.initialize((instance) => this.#options.onClientCreated?.(instance, reference));
+    }
     await this.waitForStartup(resolver, client);
     return client.instance;
   }

@@ -21,7 +21,7 @@ import {
 
 import { RateLimitedLogger } from './rate-limited-logger.ts';
 import { connectionNameOf, defaultConnectionName, getConnectionToken } from '../tokens.ts';
-import { interceptRejections } from './unhandled-rejections.ts';
+import { delayRejections } from './unhandled-rejections.ts';
 
 const defaultFactories: Factories = {
   resolver: (options, _, client) => createConnectionResolver(options, client),
@@ -36,7 +36,7 @@ export class Connections implements OnModuleInit, BeforeApplicationShutdown, OnA
   readonly #connections: Connection[] = [];
   #hasStarted = false;
   #isClosed = false;
-  #stopIntercepting: (() => void) | undefined;
+  #stopDelaying: (() => Promise<void>) | undefined;
 
   constructor(moduleRef: ModuleRef, modules: ModulesContainer, factories: Factories = defaultFactories) {
     this.#moduleRef = moduleRef;
@@ -100,7 +100,7 @@ export class Connections implements OnModuleInit, BeforeApplicationShutdown, OnA
    * would hang, and `onApplicationShutdown()` would never run.
    */
   beforeApplicationShutdown(): void {
-    this.#stopIntercepting ??= interceptRejections((reason) =>
+    this.#stopDelaying ??= delayRejections((reason) =>
       this.#connections.some((connection) => connection.handleRejection(reason)),
     );
     for (const connection of this.#connections) void connection.closeIfNoMaster();
@@ -110,7 +110,7 @@ export class Connections implements OnModuleInit, BeforeApplicationShutdown, OnA
   async onApplicationShutdown(): Promise<void> {
     this.#isClosed = true;
     await Promise.allSettled(this.#connections.map((connection) => connection.close()));
-    this.#stopIntercepting?.();
+    await this.#stopDelaying?.();
   }
 
   /** While providers are being created, pass `only`: Nest would remember an answer that it gave too early for another one. */

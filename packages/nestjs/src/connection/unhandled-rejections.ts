@@ -3,7 +3,8 @@
  * Node.js would end the process before the other shutdown hooks have finished. The promises are out of reach, because
  * libraries derive new ones from them, so the rejections are recognized by their errors.
  */
-import { setImmediate } from 'node:timers';
+import timers from 'node:timers';
+import { inspect } from 'node:util';
 import { isSwitchmasterError } from '@switchmaster/core';
 
 /** The errors of ioredis and node-redis for a closed client. They have no code. */
@@ -14,23 +15,61 @@ export function isClosedError(reason: unknown): reason is Error {
   return reason instanceof Error && closedMessage.test(reason.message);
 }
 
-/**
- * Passes unhandled rejections to `handle`, until the returned function is called. If it returns `false`, Node.js treats them
- * as usual. A listener could not do this: it would disable the default for all rejections, and other listeners might exit.
- */
-export function interceptRejections(handle: (reason: unknown) => boolean): () => void {
-  const target: { emit: (...args: never[]) => unknown } = process;
-  const original = target.emit;
-  let isActive = true;
-  function emit(this: unknown, ...args: unknown[]): unknown {
-    if (isActive && args[0] === 'unhandledRejection' && handle(args[1])) return true;
-    return Reflect.apply(original, this, args);
-  }
-  target.emit = emit;
-  // Node.js reports a rejection only after the current microtasks.
-  return () =>
-    void setImmediate(() => {
-      isActive = false;
-      if (target.emit === emit) target.emit = original;
-    });
+/** Nest 10 and 11 skip the remaining hooks after one has thrown, so the end of a shutdown may never be reported. */
+const maxDelayMs = 30_000;
+/** Read at load time, because a test's fake timers would keep `close()` from resolving. */
+const { setImmediate, setTimeout } = timers;
+
+type Claim = (reason: unknown) => boolean;
+
+/** All applications and copies of this package share one listener, so that it can tell whether the process has another. */
+const key = Symbol.for('switchmaster.nestjs.rejections');
+const own = Object.seal({ claims: new Set<Claim>(), listener: onRejection });
+const { claims, listener } = ((globalThis as { [key]?: typeof own })[key] ??= own);
+let hasFailed = false;
+
+/** Delays the exit for the unhandled rejections that `claim` accepts, until the returned function has resolved. */
+export function delayRejections(claim: Claim): () => Promise<void> {
+  if (rejectionMode() === 'throw') claims.add(claim);
+  updateListener();
+  return async () => {
+    // Node.js reports a rejection only after the current microtasks.
+    await new Promise((resolve) => setImmediate(resolve));
+    claims.delete(claim);
+    updateListener();
+  };
+}
+
+/** In the other modes, a listener has no effect on whether the process ends. */
+function rejectionMode(): string {
+  const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
+  return /.*--unhandled[-_]rejections[= "]+([\w-]+)/s.exec(flags)?.[1] ?? 'throw';
+}
+
+function updateListener(): void {
+  process.off('unhandledRejection', listener);
+  if (claims.size > 0) process.prependListener('unhandledRejection', listener);
+}
+
+function onRejection(reason: unknown): void {
+  const claim = [...claims].find((accepts) => accepts(reason));
+  // The application's own listener decides what a rejection means.
+  if (process.listenerCount('unhandledRejection') > 1) return;
+  if (!claim) return process.nextTick(rejectAgain, reason);
+  setTimeout(() => claims.has(claim) && rejectAgain(reason), maxDelayMs).unref();
+  // Set at exit, because `process.exit(0)` overwrites an earlier code.
+  if (!hasFailed) process.once('exit', () => exitWith(reason));
+  hasFailed = true;
+}
+
+function exitWith(reason: unknown): void {
+  process.stderr.write(`${inspect(reason)}\n`);
+  process.exitCode ||= 1;
+}
+
+/** Any listener disables the default handling of Node.js, so this repeats the rejection without one. */
+function rejectAgain(reason: unknown): void {
+  process.off('unhandledRejection', listener);
+  void Promise.reject(reason);
+  setImmediate(updateListener);
 }

@@ -7,21 +7,25 @@ import { getRedisToken, getResolverToken, SwitchmasterModule } from '../../src/i
 import { LogCollector, moduleOf, start } from '../applications.ts';
 import { libraries, pool, type Library } from '../libraries.ts';
 
-const sentinels = process.argv.slice(2);
+const [commands, ...sentinels] = process.argv.slice(2);
+const writes = commands === 'writes';
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
+
+async function unsubscribe(client: object): Promise<void> {
+  // A pool has no subscriptions.
+  await (client as { unsubscribe?(channel: string): Promise<unknown> }).unsubscribe?.('news');
+}
 
 async function shutdownHook(library: Library, client: object): Promise<void> {
   const outcomes: string[] = [];
   // The first commands wait until the module closes the client, and the others find it closed.
   while (outcomes.length < 2) {
-    void library.increment(client, 'key').then(String);
-    // A pool has no subscriptions.
-    void (client as { unsubscribe?(channel: string): Promise<unknown> }).unsubscribe?.('news');
+    if (writes) void library.increment(client, 'key').then(String);
+    void unsubscribe(client);
     const [awaited] = await Promise.allSettled([library.ping(client)]);
     outcomes.push(awaited.status);
   }
   print(`${library.name}: awaited commands are ${outcomes.join(', ')}`);
-  void Promise.reject(new Error('unrelated'));
   await setImmediate();
 }
 
@@ -39,17 +43,16 @@ async function startWith(library: Library): Promise<() => Promise<void>> {
     await eventually(() => !resolver.topology.verified, { timeoutMs: 20_000 });
     const logger = new LogCollector();
     app.useLogger(logger);
-    void library.increment(app.get(getRedisToken()), 'key');
+    if (writes) void library.increment(app.get(getRedisToken()), 'key');
+    void unsubscribe(app.get(getRedisToken()));
     await app.close();
     const wasLogged = logger.all.some((line) => line.includes('A command failed during shutdown'));
     print(`${library.name}: closed, and logged ${wasLogged}`);
   };
 }
 
-process.on('unhandledRejection', (reason) => print(`unhandled: ${(reason as Error).message}`));
 const shutdowns = await Promise.all([...libraries, pool].map(startWith));
 print('started');
 await once(process.stdin.resume(), 'end');
 for (const shutDown of shutdowns) await shutDown();
-await setImmediate();
-void Promise.reject(new Error('Connection is closed.'));
+print(`listeners: ${process.listenerCount('unhandledRejection')}`);
