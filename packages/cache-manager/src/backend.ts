@@ -59,7 +59,8 @@ export class Backend {
       previous?.journal.copyPending() ??
       new Journal({ ...options.journal, isExact: !options.canDeleteRanges });
     this.#errors = new ErrorReporter({
-      resolver: this.resolver,
+      diagnose: () => diagnose(this.resolver ?? leaseOf(client)?.current),
+      problem: () => this.connection.queue.problem,
       hasConnected: () => isLate || this.connection.queue.hasConnected,
       throwsOnErrors: () => listener.throwsOnErrors(),
       emit: (error) => listener.error(error),
@@ -87,6 +88,7 @@ export class Backend {
           listener.state(state);
         },
         error: (error) => this.#errors.report(error),
+        outage: () => this.#errors.reportOutage(),
         pending: () => listener.pending?.(),
         closed: () => this.#release(),
       },

@@ -1,12 +1,12 @@
-import { SwitchmasterError, type Resolver } from '@switchmaster/core';
-import { diagnose } from '@switchmaster/core/internal';
+import { SwitchmasterError } from '@switchmaster/core';
 import { clock } from './clock.ts';
 import { Failure } from './breaker/failure.ts';
 import { NotSentError } from './redis/request.ts';
 import { rejectionCodeOf } from './redis/server-errors.ts';
 
 export interface ErrorReporterOptions {
-  readonly resolver: Resolver | undefined;
+  readonly diagnose: () => SwitchmasterError | undefined;
+  readonly problem: () => string | undefined;
   readonly hasConnected: () => boolean;
   readonly throwsOnErrors: () => boolean;
   readonly emit: (error: SwitchmasterError) => void;
@@ -15,6 +15,8 @@ export interface ErrorReporterOptions {
 /** An operation can time out while the first connection is still being set up. That alone deserves no warning. */
 const connectGraceMs = 1000;
 const noConnection = 'no connection';
+/** A slow server can open the breaker every second. */
+const outageWarningIntervalMs = 60_000;
 
 /**
  * Emits the store's errors. cache-manager and Nest ignore `error` events, so an error that needs an operator's attention
@@ -24,6 +26,7 @@ export class ErrorReporter {
   readonly #options: ErrorReporterOptions;
   readonly #warned = new Set<string>();
   #connectTimer: NodeJS.Timeout | undefined;
+  #nextOutageWarningAt = 0;
 
   constructor(options: ErrorReporterOptions) {
     this.#options = options;
@@ -45,9 +48,21 @@ export class ErrorReporter {
     emit(explained);
   }
 
+  reportOutage(): void {
+    const { diagnose, problem, emit } = this.#options;
+    const cause = diagnose();
+    // The code `TIMED_OUT` means that the resolver is still waiting for something, which need not be the cause.
+    const reason = (cause?.code === 'TIMED_OUT' ? problem() : undefined) ?? cause?.message ?? problem();
+    const message = `The cache is unavailable: ${reason ?? 'Redis has disconnected, or is loading its data.'}`;
+    emit(new SwitchmasterError('MASTER_UNREACHABLE', message, { cause, permanent: !!cause?.permanent }));
+    if (clock.now() < this.#nextOutageWarningAt) return;
+    this.#nextOutageWarningAt = clock.now() + outageWarningIntervalMs;
+    process.emitWarning(message, 'SwitchmasterWarning');
+  }
+
   /** Adds the reason why there is no master to the error of a command that was not sent. */
   explain(error: SwitchmasterError): SwitchmasterError {
-    const cause = error instanceof NotSentError && diagnose(this.#options.resolver);
+    const cause = error instanceof NotSentError && this.#options.diagnose();
     if (!cause) return error;
     return new SwitchmasterError(error.code, `${error.message}: ${cause.message}`, {
       cause,
@@ -94,9 +109,9 @@ export class ErrorReporter {
   }
 
   #warnIfNeverConnected(): void {
-    const { resolver, hasConnected } = this.#options;
+    const { diagnose, problem, hasConnected } = this.#options;
     if (hasConnected()) return;
-    const reason = diagnose(resolver)?.message ?? "Check the client's address and credentials.";
+    const reason = diagnose()?.message ?? problem() ?? "Check the client's address and credentials.";
     this.#warn(noConnection, `The cache has not connected to Redis yet, so it stores nothing. ${reason}`);
   }
 

@@ -13,11 +13,13 @@ import {
   type ClusterOptions,
 } from '@switchmaster/testing';
 import type { Keyv } from 'keyv';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, type SwitchmasterStore, type StoreOptions } from '../src/index.ts';
 import { clientKinds, longTimeouts } from './clients.ts';
 import { Load, type LoadReport } from './load.ts';
 import { withoutNodeRedis } from './without-node-redis.ts';
+
+beforeEach(() => allowWarning(/^The cache is unavailable|before Redis accepted all invalidations/));
 
 /** Opens a cache on `resolver`. */
 type Open = (resolver: Resolver, options?: Partial<StoreOptions>) => Promise<Keyv>;
@@ -189,7 +191,7 @@ describe.each(selectedSetups)('with %s', (_, open) => {
     expect(await keyv.get('a')).toBe(1);
   });
 
-  it('opens the breaker at the hold of a planned failover, and closes it afterwards', () =>
+  it('opens the breaker at the hold of a planned failover, closes it afterwards, and reports no outage', () =>
     retryOnStall(async () => {
       const [cluster, resolver] = await clusterAndResolver();
       const keyv = await open(resolver);
@@ -197,12 +199,15 @@ describe.each(selectedSetups)('with %s', (_, open) => {
       resolver.on('hold', () => events.push('hold'));
       resolver.on('switch', () => events.push('switch'));
       storeOf(keyv).on('state', (state) => events.push(state));
+      const errors: Error[] = [];
+      storeOf(keyv).on('error', (error) => errors.push(error));
       const load = new Load(keyv, 200);
       await cluster.failover();
       await until(() => events.at(-1) === 'closed');
       await load.stop();
       expect(events.filter((event) => event === 'hold' || event === 'switch')).toEqual(['hold', 'switch']);
       expect(new Set(events.slice(0, 2))).toEqual(new Set(['hold', 'open']));
+      expect(errors).toEqual([]);
     }));
 });
 
@@ -219,7 +224,6 @@ it.each(defaultClients)('with %s, disconnect() leaks no handles', async (_, open
 
 describe('memory', () => {
   it('serves stale values while Redis is down, but not deleted ones', async () => {
-    allowWarning(/before Redis accepted all invalidations/);
     const [cluster, resolver] = await clusterAndResolver();
     const keyv = await openStore({ resolver, memory: { ttlMs: 1 } });
     await keyv.set('a', 1);

@@ -34,6 +34,8 @@ export interface ProtectedConnectionListener {
   state(state: Breaker['state']): void;
   /** Called for each failure while the breaker is closed. */
   error(error: SwitchmasterError): void;
+  /** Called for the first failure while the breaker is not closed, and not again until a command has succeeded. */
+  outage(): void;
   /** An invalidation has failed, or a failover may have lost one. */
   pending(): void;
   /** The last command has ended, so the client is no longer needed. */
@@ -60,6 +62,7 @@ export class ProtectedConnection {
   #recovery: Promise<void> | undefined;
   #pending = new PendingOperations();
   #isFlushing = false;
+  #isOutageReported = false;
   #timer: NodeJS.Timeout | undefined;
   #refusalTimer: NodeJS.Timeout | undefined;
   /** Independent of the breaker, whose state `closed` means healthy. */
@@ -217,9 +220,12 @@ export class ProtectedConnection {
     await this.queue.request(['PING'], this.#options.writeTimeoutMs).catch(() => {});
   }
 
-  /** Emits an error, unless the breaker is open and the outage has already been reported. */
+  /** Reports each failure while the breaker is closed. After that, it reports only the outage. */
   report(error: unknown, operation: string): void {
-    if (this.isAvailable) this.#listener.error(asStoreError(error, operation));
+    if (this.isAvailable) return this.#listener.error(asStoreError(error, operation));
+    if (this.#isOutageReported || !this.queue.hasConnected || this.hasEnded) return;
+    this.#isOutageReported = true;
+    this.#listener.outage();
   }
 
   /**
@@ -270,12 +276,14 @@ export class ProtectedConnection {
 
   #bypass([name = '']: readonly string[]): Failure {
     this.counts.bypassed++;
+    this.report(undefined, name);
     return new Failure(name);
   }
 
   #succeeded(): void {
     const now = clock.now();
     this.#lossDetector.replied(now);
+    if (this.isAvailable) this.#isOutageReported = false;
     this.#dispatch('success', now);
   }
 

@@ -1,12 +1,14 @@
 /** Receives changes of a client's connection state. */
 export interface ConnectionListener {
+  /** The socket is open. The client becomes ready after its handshake. */
+  connected(): void;
   ready(): void;
   lost(): void;
-  error(): void;
+  error(error?: unknown): void;
 }
 
 interface Emitter<Event extends string> {
-  on(event: Event, listener: () => void): unknown;
+  on(event: Event | 'connect' | 'ready' | 'error', listener: (error?: unknown) => void): unknown;
 }
 
 /** Stores that share a client also share its event listeners, which avoids `MaxListenersExceededWarning`. */
@@ -16,7 +18,7 @@ const reportedClients = new WeakSet<object>();
 
 /** Subscribes `listener` to the client's connection state, and returns a function that unsubscribes it. */
 export function listen<Event extends string>(
-  client: Emitter<Event | 'ready' | 'error'>,
+  client: Emitter<Event>,
   lostEvents: readonly Event[],
   listener: ConnectionListener,
 ): () => void {
@@ -38,13 +40,14 @@ export function listen<Event extends string>(
 }
 
 function attach<Event extends string>(
-  client: Emitter<Event | 'ready' | 'error'>,
+  client: Emitter<Event>,
   lostEvents: readonly Event[],
   listeners: ReadonlySet<ConnectionListener>,
 ): void {
-  const notify = (method: keyof ConnectionListener) => (): void => {
-    for (const listener of [...listeners]) listener[method]();
+  const notify = (method: keyof ConnectionListener) => (error?: unknown) => {
+    for (const listener of [...listeners]) listener[method](error);
   };
+  client.on('connect', notify('connected'));
   client.on('ready', notify('ready'));
   for (const event of lostEvents) client.on(event, notify('lost'));
   // An `error` event without a listener would also crash the process.

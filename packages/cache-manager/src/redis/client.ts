@@ -8,7 +8,7 @@ export interface IoredisClient {
   call(command: string, ...args: string[]): Promise<unknown>;
   connect(): Promise<unknown>;
   disconnect(): void;
-  on(event: 'ready' | 'close' | 'end' | 'error', listener: () => void): unknown;
+  on(event: 'connect' | 'ready' | 'close' | 'end' | 'error', listener: () => void): unknown;
 }
 
 /** The members that the store uses of a node-redis 5 or 6 client. */
@@ -18,7 +18,7 @@ export interface NodeRedisClient {
   sendCommand(args: readonly string[], options?: { timeout?: number }): Promise<unknown>;
   connect(): Promise<unknown>;
   destroy(): void;
-  on(event: 'ready' | 'reconnecting' | 'end' | 'error', listener: () => void): unknown;
+  on(event: 'connect' | 'ready' | 'reconnecting' | 'end' | 'error', listener: () => void): unknown;
 }
 
 /** A client that the store accepts: ioredis, iovalkey or node-redis. */

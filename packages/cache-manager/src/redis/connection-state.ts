@@ -1,4 +1,5 @@
 import type { Connection } from './client.ts';
+import { isServerError } from './server-errors.ts';
 
 export interface ConnectionStateListener {
   /** The client connected or reconnected. */
@@ -9,6 +10,8 @@ export interface ConnectionStateListener {
 
 /** Turns a client's events into calls of `ready()` and `lost()` that strictly alternate. */
 export class ConnectionState {
+  /** The latest error since the connection last worked. */
+  error: unknown;
   readonly #listener: ConnectionStateListener;
   readonly #waiters: (() => void)[] = [];
   #connection: Connection | undefined;
@@ -42,10 +45,11 @@ export class ConnectionState {
     if (this.#isClosed) return;
     this.#connection = connection;
     this.#unlisten = connection.listen({
+      connected: () => this.setError(undefined),
       ready: () => this.#becameReady(),
       // node-redis emits `reconnecting` for a planned move too, but stays ready.
       lost: () => this.lost(connection.isReady ? 'moved' : 'disconnected'),
-      error: () => this.failed(),
+      error: (error) => this.failed(error),
     });
     if (connection.isReady) this.#becameReady();
     else connection.open();
@@ -63,7 +67,13 @@ export class ConnectionState {
     this.#listener.lost(cause);
   }
 
-  failed(): void {
+  /** Keeps an error reply, which names the cause, instead of the reset or timeout that follows it. */
+  setError(error: unknown): void {
+    if (isServerError(error) || !isServerError(this.error)) this.error = error;
+  }
+
+  failed(error?: unknown): void {
+    this.setError(error);
     if (this.isStarting) this.#phase = 'failing';
   }
 
@@ -76,6 +86,7 @@ export class ConnectionState {
     // A client can move to another master without reporting a lost connection.
     this.lost('moved');
     this.#phase = 'ready';
+    this.error = undefined;
     for (const resolve of this.#waiters.splice(0)) resolve();
     this.#listener.ready();
   }

@@ -79,6 +79,12 @@ export class RequestQueue {
     return this.#state.isStarting;
   }
 
+  /** Why commands fail, if that is known. Text only, because ioredis attaches the arguments of `AUTH` to its error. */
+  get problem(): string | undefined {
+    const { message, code } = (this.#state.error ?? {}) as Partial<NodeJS.ErrnoException>;
+    return message || code;
+  }
+
   get areWritesHeld(): boolean {
     return this.#heldWrites !== undefined;
   }
@@ -247,6 +253,7 @@ export class RequestQueue {
 
   #onReply(request: Request, load: ConnectionLoad, reply: unknown): void {
     load.inFlight--;
+    if (!request.isSettled) this.#state.error = undefined;
     if (isSingle(request.command)) this.#recordReply(request.burst, request.command, reply);
     if (request.isSettled) this.#listener.late();
     else if (load !== this.#load && !this.#state.isClosed) {
@@ -259,6 +266,7 @@ export class RequestQueue {
   #onError(request: Request, load: ConnectionLoad, error: unknown): void {
     load.inFlight--;
     if (isFromWorkingMaster(error)) this.#recordReply(request.burst, [], error);
+    else if (this.#state.usable) this.#state.setError(error);
     if (request.isSettled) return;
     // An IN_DOUBT error (outcome unknown) can arrive after the client has reconnected. With `durable`, every
     // retry may fail the same way, so the command is retried only once.
@@ -295,6 +303,7 @@ export class RequestQueue {
       (requests) => requests.filter(isDue),
     );
     if (due.length === 0) return;
+    if (due[0]?.wasSent && this.#state.usable) this.#state.setError(timeoutError(due[0]));
     this.#urgent = this.#urgent.filter((request) => !isDue(request));
     this.#waiting = this.#waiting.filter((request) => !isDue(request));
     if (held) held.requests = held.requests.filter((request) => !isDue(request));
