@@ -56,6 +56,14 @@ describe('isSwitchmasterError', () => {
     ['undefined', undefined, false],
   ])('%s', (_, value, expected) => {
     expect(isSwitchmasterError(value)).toBe(expected);
+    expect(value instanceof SwitchmasterError).toBe(expected);
+  });
+
+  it('does not make every error an instance of a subclass', () => {
+    class Subclass extends SwitchmasterError {}
+    const errors = [new Subclass('CLOSED', ''), new SwitchmasterError('CLOSED', ''), foreign];
+    expect(errors.map((error) => error instanceof Subclass)).toEqual([true, false, false]);
+    expect(errors[0]).toBeInstanceOf(SwitchmasterError);
   });
 });
 

@@ -1,8 +1,7 @@
 import { errorBrand, hasBrand } from './cross-copy.ts';
 
 /**
- * The kind of a {@link SwitchmasterError}. Compare codes instead of using `instanceof`, because a process may load two
- * copies of this package.
+ * The kind of a {@link SwitchmasterError}.
  *
  * - `INVALID_OPTION`: an option is missing, unknown or out of range, or a function passed as an option failed.
  * - `SENTINELS_UNREACHABLE`: no sentinel could be reached, or none replied.
@@ -67,6 +66,11 @@ export class SwitchmasterError extends Error {
     this.code = code;
     this.permanent = options?.permanent ?? permanentCodes.has(code);
     Object.defineProperty(this, errorBrand, { value: true });
+  }
+
+  /** Also accepts errors from another copy of this package, and those that an adapter creates in its library's class. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return (this === SwitchmasterError && isSwitchmasterError(value)) || super[Symbol.hasInstance](value);
   }
 }
 

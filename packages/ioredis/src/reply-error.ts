@@ -1,19 +1,18 @@
-const mark = Symbol.for('switchmaster.isReplyError');
+type ClientClass = (new () => object) & { readonly ReplyError?: new (message: string) => Error };
 
 /** The client classes in use. A client does not lead to its class, because ioredis overwrites `constructor`. */
 export const clientClasses: Set<object> = new Set();
 
 /**
- * Makes errors pass `instanceof ReplyError`, by which plugins such as `@fastify/redis` recognize a rejected password. The
- * errors must keep their own classes, so this extends the test of the library's class.
+ * Copies an error, with its `code` and its brand, to the `ReplyError` of the client's library. Plugins such as
+ * `@fastify/redis` recognize a rejected password by that class.
  */
-export function markAsReplyErrors(...errors: Error[]): void {
-  for (const { ReplyError } of clientClasses as Set<{ readonly ReplyError?: object }>)
-    if (ReplyError) Reflect.defineProperty(ReplyError, Symbol.hasInstance, { value: hasInstance });
-  for (const error of errors) Reflect.defineProperty(error, mark, { value: true });
-}
-
-function hasInstance(this: object, value?: { readonly [mark]?: true }): boolean {
-  const isSubclass = !Object.hasOwn(this, Symbol.hasInstance);
-  return (!isSubclass && value?.[mark]) || Function.prototype[Symbol.hasInstance].call(this, value);
+export function asReplyError(client: object, error: Error): Error {
+  const classes = [...clientClasses] as ClientClass[];
+  const ReplyError = classes.find((Class) => Class.ReplyError && client instanceof Class)?.ReplyError;
+  if (!ReplyError) return error;
+  return Object.defineProperties(new ReplyError(error.message), {
+    ...Object.getOwnPropertyDescriptors(error),
+    stack: { value: error.stack, writable: true, configurable: true },
+  });
 }

@@ -106,6 +106,7 @@ describe.each(libraries)('%s: a rejected password is a ReplyError of the library
     if (name === 'plain ioredis') return;
     expect(redis.errors[0]).toBeInstanceOf(SwitchmasterError);
     expect(redis.errors[0]).toMatchObject({ code: 'AUTH_REFUSED' });
+    expect(Object.hasOwn(ReplyError, Symbol.hasInstance)).toBe(false);
     expect(redis.errors[0]).not.toBeInstanceOf(class extends ReplyError {});
     const others = [new ReplyError('ERR'), new SwitchmasterError('TIMED_OUT', ''), null, 'ERR'];
     expect(others.map((other) => other instanceof ReplyError)).toEqual([true, false, false, false]);
