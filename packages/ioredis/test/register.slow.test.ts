@@ -60,6 +60,33 @@ describe('the preload hook', () => {
   });
 });
 
+describe('under an ESM loader that supplies the source of CommonJS modules', () => {
+  const loader = ['--no-warnings', '--import', new URL('programs/source-loader.mjs', import.meta.url).href];
+  const yarn = ['--import', 'data:text/javascript,process.versions.pnp="3"'];
+
+  test('ioredis follows the master', async () => {
+    const program = startProgram('writer-once.mjs', ['--require', register, ...loader]);
+    expect(await program.end()).toMatch(/^switchmaster: ioredis \S+ follows the master .*\n$/);
+  });
+
+  test.each([
+    ['follows the master', yarn, []],
+    ['was loaded without the hook', [], []],
+    ['follows the master', [], ['--require', 'redis']],
+  ])('node-redis %s (variant %#)', async (line, before, after) => {
+    const file = new URL('../../node-redis/test/programs/connect-once.mjs', import.meta.url);
+    const flags = [
+      ...before,
+      before.length > 0 ? '--import' : '--require',
+      registerNodeRedis,
+      ...after,
+      ...loader,
+    ];
+    const program = new ChildApp(file, { name: cluster.name, sentinelRootNodes: sentinels() }, flags);
+    expect((await program.end()).trim().split('\n')).toEqual([expect.stringContaining(line)]);
+  });
+});
+
 /** With `SWITCHMASTER_TESTS=outages`, the outage lasts longer than most clients retry. */
 const outageMs = runsAllOutages ? 12_000 : 0;
 

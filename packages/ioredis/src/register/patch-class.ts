@@ -26,10 +26,10 @@ export function isUnused({ prototype }: RedisClass): boolean {
   return Reflect.get(prototype, patched) === false;
 }
 
-/** Makes every later client of the class follow the master, if it has the option `sentinels`. */
-export function patchClass(Class: RedisClass, library: string, log: Log): void {
+/** Makes every later client of the class follow the master, if it has the option `sentinels`. Returns `false` if it did already. */
+export function patchClass(Class: RedisClass, library: string, log: Log): boolean {
   const { prototype } = Class;
-  if (patched in prototype) return;
+  if (patched in prototype) return false;
   const { parseOptions } = prototype;
   hookConstructor(Class);
   Object.assign(prototype, {
@@ -40,6 +40,7 @@ export function patchClass(Class: RedisClass, library: string, log: Log): void {
       replaceConnector(this, library, log);
     },
   });
+  return true;
 }
 
 function replaceConnector(client: ConstructingClient, library: string, log: Log): void {

@@ -9,14 +9,14 @@ import { patchSentinel, type Sentinel } from '../sentinel/patch.ts';
 /** Shared by all copies of this package, so that a class is patched only once. */
 const patched: unique symbol = Symbol.for('switchmaster.adopted');
 
-/** Patches every sentinel object that the class creates from now on. `name` is the library's name in log lines. */
+/** Patches every later sentinel object of the class. Returns `false` if it did already. `name` is for log lines. */
 export function patchClass(
   Class: SentinelClass,
   library: () => Library,
   name: string,
   log: (line: string) => void,
-): void {
-  if (patched in Class) return;
+): boolean {
+  if (patched in Class) return false;
   debug?.(`hook: leave all clients of ${name} alone, except those of createSentinel()`);
   const { factory } = Class;
   const patch = (sentinel: Sentinel, options: SentinelOptions): Sentinel => {
@@ -40,4 +40,5 @@ export function patchClass(
       return (options: SentinelOptions) => patch(create(options as never) as Sentinel, options);
     },
   });
+  return true;
 }

@@ -3,7 +3,7 @@
  * `createSentinel()` returns follow the master, without changes to the application.
  */
 import { readFileSync } from 'node:fs';
-import * as nodeModule from 'node:module';
+import * as switchmasterNodeModule from 'node:module';
 import { join } from 'node:path';
 import { Hook } from 'require-in-the-middle';
 import { SwitchmasterError } from '@switchmaster/core';
@@ -12,9 +12,9 @@ import { isSentinelClass, sentinelFile } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { patchClass } from './hook.ts';
 
-const { isEnabled, log } = preloadSettings();
-// A bundle may lack `import.meta.url`, and its banner may declare `createRequire`.
-const load = nodeModule.createRequire(process.execPath);
+const { isEnabled, log, loadEarly, warnIfMissed } = preloadSettings();
+// A bundle may lack `import.meta.url`, and its banner may declare any ordinary name for `node:module`.
+const load = switchmasterNodeModule.createRequire(process.execPath);
 
 /**
  * Applies the preload hook to a bundled copy of node-redis 6, which the hook cannot see being loaded.
@@ -40,23 +40,32 @@ export function register(redis: object): void {
 if (isEnabled) {
   if (Number.parseInt(process.versions.node, 10) < 20)
     throw new Error(`@switchmaster/node-redis needs Node.js 20.19 or later, but this is ${process.version}.`);
-  for (const [file, module] of Object.entries(load.cache)) {
-    const folder = /^.*[\\/]node_modules[\\/]@redis[\\/]client(?=[\\/])/.exec(file)?.[0];
-    if (folder) onLoad(module?.exports, file, folder);
-  }
+  patchLoaded();
   logRestrictions(log);
   // oxlint-disable-next-line no-new
   new Hook(['@redis/client'], { internals: true }, (exports, file, folder) => {
     if (folder) onLoad(exports, file, folder);
     return exports;
   });
+  // Not for other loaders, because tracers must see the files of node-redis being loaded, and may start later.
+  if (process.versions['pnp']) loadEarly(['redis', '@redis/client']);
+  warnIfMissed('redis', patchLoaded);
 }
 
-function onLoad(exports: unknown, file: string, folder: string): void {
-  if (!sentinelFile.test(file)) return;
+function patchLoaded(): boolean {
+  const patched = Object.entries(load.cache).filter(([file, module]) => {
+    const folder = /^.*[\\/]node_modules[\\/]@redis[\\/]client(?=[\\/])/.exec(file)?.[0];
+    return folder && onLoad(module?.exports, file, folder);
+  });
+  return patched.length > 0;
+}
+
+function onLoad(exports: unknown, file: string, folder: string): boolean {
+  if (!sentinelFile.test(file)) return false;
   const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { version: string };
   const name = `node-redis ${version}`;
   const { default: Class } = { ...(exports as { readonly default?: unknown }) };
-  if (isSentinelClass(Class)) patchClass(Class, () => load(folder) as Library, name, log);
-  else log(`${name} is not supported and keeps its own Sentinel support. Update @switchmaster/node-redis.`);
+  if (isSentinelClass(Class)) return patchClass(Class, () => load(folder) as Library, name, log);
+  log(`${name} is not supported and keeps its own Sentinel support. Update @switchmaster/node-redis.`);
+  return false;
 }

@@ -1,0 +1,11 @@
+// An ESM loader that supplies the source of CommonJS modules, as Yarn's does. Node.js then loads them without `require()`.
+import { readFileSync } from 'node:fs';
+import { register } from 'node:module';
+import { isMainThread } from 'node:worker_threads';
+
+if (isMainThread) register(import.meta.url);
+
+export async function load(url, context, next) {
+  const result = await next(url, context);
+  return result.format === 'commonjs' ? { ...result, source: readFileSync(new URL(url), 'utf8') } : result;
+}
