@@ -142,3 +142,11 @@ test.each(libraries)(
     expect(monitor.status).toBe('monitoring');
   },
 );
+
+test.each(libraries)('%s: `MONITOR` does not change the status of an ordinary client', async (_, client) => {
+  await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
+  master.reply('monitor', '+OK\r\n');
+  const redis = track(createRedis(resolver, { client }));
+  await redis.call('monitor');
+  expect(redis.status).toBe('ready');
+});

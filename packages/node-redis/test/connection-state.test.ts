@@ -214,6 +214,15 @@ describe.each(libraries)('%s', (_, library) => {
     expect(await replies).toEqual([1, 'OK', 'QUEUED', null]);
   });
 
+  test('multi().exec() ends a transaction that sendCommand() has opened', async () => {
+    const client = await kinds.client(library, {});
+    const lose = await prepareLoss(client);
+    await send(client, 'MULTI');
+    await outcomeOf(client.multi().ping().exec());
+    await lose();
+    expect(await send(client, 'INCR later')).toEqual([1]);
+  });
+
   test('a transaction that was never sent runs whole on the next connection', async () => {
     const client = await kinds.client(library, {});
     const lose = await prepareLoss(client);

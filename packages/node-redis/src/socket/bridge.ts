@@ -21,7 +21,7 @@ const exec = '*1\r\n$4\r\nEXEC\r\n';
 const discard = '*1\r\n$7\r\nDISCARD\r\n';
 
 /** A batch is passed on in parts of this size, so that the server works while node-redis still encodes. */
-const partLength = 16_384;
+const maxPartLength = 16_384;
 
 let lastReferenced: SocketBridge | undefined;
 
@@ -105,7 +105,7 @@ export class SocketBridge {
    */
   endCommand(): boolean {
     if (!this.#hasReplied || this.#isInTransaction) return false;
-    if (this.#partLength >= partLength) {
+    if (this.#partLength >= maxPartLength) {
       this.#partLength = 0;
       this.stream.uncork();
       this.stream.cork();
@@ -173,6 +173,7 @@ function socketMembers(bridge: SocketBridge): object {
     setTimeout: (timeoutMs: number) => (bridge.setIdleTimeout(timeoutMs), bridge.socket),
     ref: reference('ref'),
     unref: reference('unref'),
+    // node-redis reads this after each command, and gives no other sign that one is complete, so a part is flushed here.
     get writableNeedDrain() {
       return bridge.endCommand();
     },
