@@ -33,10 +33,26 @@ it.each([
     ['slave0:state=wait_bgsave'],
     { connectedReplicas: 1, wantsReplicas: false },
   ],
+  [
+    'a master with a replica that has stopped acknowledging',
+    ['slave0:ip=10.0.0.2,port=6379,state=online,offset=9,lag=1'],
+    [
+      'slave1:ip=redis-2,port=6380,state=online,offset=9,lag=12',
+      'slave2:ip=::1,port=6381,lag=2,type=replica',
+    ],
+    {
+      silent: [
+        { host: 'redis-2', port: 6380 },
+        { host: '::1', port: 6381 },
+      ],
+      wantsReplicas: false,
+    },
+  ],
   ['a server with no known fields', ['# Replication'], ['role:master'], { wantsReplicas: false }],
 ])('INFO replication of %s', (_, some, more, expected) => {
   expect(parseReplication([...some, ...more, ''].join('\r\n'))).toEqual({
     connectedReplicas: 0,
+    silent: [],
     ...expected,
   });
 });
