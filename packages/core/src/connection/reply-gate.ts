@@ -60,7 +60,7 @@ export class ReplyGate {
     if (!this.#precedesPromotion(readAt)) return this.#isClosed && this.#isReplicated(readAt);
     if (this.#confirmingUntil === undefined || readAt < confirmedThroughOf(this.#resolver, this.#master))
       return true;
-    if (!this.#isClosed) this.#scheduleRecheck();
+    if (!this.#isClosed) this.#scheduleRecheck(readAt);
     return false;
   }
 
@@ -95,8 +95,10 @@ export class ReplyGate {
     }
   }
 
-  #scheduleRecheck(): void {
+  #scheduleRecheck(readAt: number): void {
     if (this.#confirmingUntil !== Infinity) return advancePollClock(this.#onProgress);
+    // The reply may have passed the check before the resolver was cut off, and must start its timeout too.
+    this.#facts.checkReply(readAt);
     // A long hold ends with a `topology` event.
     const isLongHold = confirmUntilOf(this.#resolver) === Infinity && !isPromotionExpected();
     if (isLongHold || this.#isRecheckScheduled) return;

@@ -35,6 +35,7 @@ import { Readers } from '../nodes/readers.ts';
 import { CommandFallbacks } from '../wire/command-fallbacks.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { Acknowledgements } from './acknowledgements.ts';
+import { CutOffTimeout } from './cut-off-timeout.ts';
 import { FailoverTrace } from './failover-trace.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
 import { logDiagnosis, logEvent } from './log-event.ts';
@@ -71,6 +72,7 @@ export class MasterMonitor {
   #hold: FollowerCall | undefined;
   #lastSwitch: SwitchEvent | undefined;
   readonly #acknowledgements = new Acknowledgements(() => this.#nodeMonitors.poll(this.#topology.master));
+  readonly #cutOff = new CutOffTimeout();
   readonly #timer = new TickTimer(() => this.observe({ type: 'tick' }));
   #loggedDiagnosis: string | undefined;
   #closed = false;
@@ -126,11 +128,12 @@ export class MasterMonitor {
   checkReply(readAt: number): number {
     const until = safeUntil(this.#topology);
     this.#acknowledgements.record(Math.min(readAt, until));
+    if (readAt !== -Infinity) this.#cutOff.start();
     return until;
   }
 
   confirmUntil(): number {
-    return confirmUntil(this.#topology);
+    return Math.max(confirmUntil(this.#topology), this.#cutOff.confirmUntil);
   }
 
   /** Returns {@link confirmedThrough}. The first call starts the polls that it needs. */
@@ -280,6 +283,7 @@ export class MasterMonitor {
     const dated = observation.type === 'notice' ? { ...observation, lateMs: maxEventAgeMs() } : observation;
     const [topology, changes] = step(before, dated, at);
     this.#topology = topology;
+    this.#cutOff.update(topology);
     this.#nodeMonitors.set(pollTargets(topology, at));
     this.#timer.schedule(topology, at);
     if (!hasSameInputs(topology, before)) this.#refreshSnapshot();

@@ -94,6 +94,8 @@ function checkWrite(engine: Engine, connection: Connection, { exchange, readAt }
   if (!checkReply(engine, connection, readAt) || exchange.durable?.confirmation.status === 'pending')
     return false;
   if (!isUnconfirmed(connection, exchange)) return true;
+  // The reply may have passed the check before the resolver was cut off, and must start its timeout too.
+  engine.facts.checkReply(readAt);
   requestConfirmation(engine, connection);
   return false;
 }
