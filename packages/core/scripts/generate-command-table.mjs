@@ -1,6 +1,7 @@
 // node packages/core/scripts/generate-command-table.mjs [PORT…]
 // Rewrites src/commands/server-commands.ts from the COMMAND output of the servers on these local ports. Names that
 // none of the servers has are kept. Missing names are added from @ioredis/commands, which also has unreleased commands.
+// A name that it knows as a write is reclassified.
 // A new blocking command also needs the position of its timeout in src/commands/blocking-timeout.ts.
 
 import { execFileSync } from 'node:child_process';
@@ -38,7 +39,9 @@ const requireInAdapter = createRequire(new URL('../../ioredis/', import.meta.url
 const published = requireInAdapter('@ioredis/commands/built/commands.json');
 for (const [name, { flags, subcommands = {} }] of Object.entries(published)) {
   const nestedFlags = Object.values(subcommands).flatMap((subcommand) => subcommand.flags);
-  if (!Object.values(lists).some((names) => names.has(name))) add(name, flags, nestedFlags);
+  const isKnown = Object.values(lists).some((names) => names.has(name));
+  const isWrite = [...flags, ...nestedFlags].includes('write');
+  if (!isKnown || (isWrite && !lists.writes.has(name))) add(name, flags, nestedFlags);
 }
 
 function flagsOf(command) {

@@ -1,4 +1,5 @@
 import { hasFlag, list } from '@ioredis/commands';
+import commands from '@ioredis/commands/built/commands.json' with { type: 'json' };
 import { withRemainingTimeout } from '@switchmaster/core/adapter';
 import { commandInfo } from '@switchmaster/core/internal';
 import { Command } from 'ioredis';
@@ -9,12 +10,21 @@ const isRead = (name: string): boolean => commandInfo(name).effect === 'read';
 const blocking = list.filter((name) => hasFlag(name, 'blocking'));
 
 /** These commands can write although they lack the `write` flag. */
-const mayWrite = new Set(['eval', 'evalsha', 'exec', 'fcall', 'function', 'himport', 'xgroup']);
+const mayWrite = new Set(['eval', 'evalsha', 'exec', 'fcall']);
+
+const described: Record<string, { flags: string[]; subcommands?: Record<string, { flags: string[] }> }> =
+  commands;
+
+/** A container such as `XGROUP` has the flag in its subcommands. */
+function hasWriteFlag(name: string): boolean {
+  const subcommands = Object.values(described[name]?.subcommands ?? {});
+  return hasFlag(name, 'write') || subcommands.some(({ flags }) => flags.includes('write'));
+}
 
 it("core's command table agrees with ioredis' on writes and replica reads", () => {
   const isForReplicas = (name: string): boolean =>
     hasFlag(name, 'readonly') && !hasFlag(name, 'blocking') && !name.endsWith('scan');
-  expect(list.filter(isWrite)).toEqual(list.filter((name) => hasFlag(name, 'write') || mayWrite.has(name)));
+  expect(list.filter(isWrite)).toEqual(list.filter((name) => hasWriteFlag(name) || mayWrite.has(name)));
   expect(list.filter(isRead)).toEqual(list.filter(isForReplicas));
   expect(isWrite('json.set')).toBe(true);
 });

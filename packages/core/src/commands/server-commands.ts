@@ -13,17 +13,17 @@ export const reads: string = `
 `;
 
 export const writes: string = `
-  append ardel ardelrange arinsert armset arring arseek arset bitfield bitop blmove blmovem blmpop blpop brpop
-  brpoplpush bzmove bzmpop bzpopmax bzpopmin cluster copy decr decrby del delex delifeq eval evalsha expire
-  expireat fcall flushall flushdb function geoadd georadius georadiusbymember geosearchstore getdel getex
-  getset hdel hexpire hexpireat hgetdel hgetex himport hincrby hincrbyfloat hmset hpersist hpexpire hpexpireat
-  hset hsetex hsetnx incr incrby incrbyfloat increx linsert lmove lmovem lmpop lpop lpush lpushx lrem lset
-  ltrim migrate move mset msetex msetnx persist pexpire pexpireat pfadd pfdebug pfmerge psetex rename renamenx
-  restore restore-asking rpop rpoplpush rpush rpushx sadd saddex sdiffstore set setbit setex setnx setrange
-  sexpire sexpireat sinterstore smove sort spersist spexpire spexpireat spop srem sunionstore swapdb trimslots
-  unlink vadd vrem vsetattr xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex xgroup xidmprecord xnack
-  xreadgroup xsetid xtrim zadd zdiffstore zincrby zinterstore zmove zmovemember zmpop zpopmax zpopmin
-  zrangestore zrem zremrangebylex zremrangebyrank zremrangebyscore zunionstore
+  append ardel ardelrange arinsert armset arring arseek arset bitfield bitop bless blmove blmovem blmpop blpop
+  brpop brpoplpush bzmove bzmpop bzpopmax bzpopmin cluster copy decr decrby del delex delifeq eval evalsha
+  expire expireat fcall flushall flushdb function geoadd georadius georadiusbymember geosearchstore getdel
+  getex getset hdel hexpire hexpireat hgetdel hgetex himport hincrby hincrbyfloat hmset hpersist hpexpire
+  hpexpireat hset hsetex hsetnx incr incrby incrbyfloat increx linsert lmove lmovem lmpop lpop lpush lpushx
+  lrem lset ltrim migrate move mset msetex msetnx persist pexpire pexpireat pfadd pfdebug pfmerge psetex
+  rename renamenx restore restore-asking rpop rpoplpush rpush rpushx sadd saddex sdiffstore set setbit setex
+  setnx setrange sexpire sexpireat sinterstore smove sort spersist spexpire spexpireat spop srem sunionstore
+  swapdb trimslots unlink vadd vrem vsetattr xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex xgroup
+  xidmprecord xnack xreadgroup xsetid xtrim zadd zdiffstore zincrby zinterstore zmove zmovemember zmpop
+  zpopmax zpopmin zrangestore zrem zremrangebylex zremrangebyrank zremrangebyscore zunionstore
 `;
 
 export const idempotent: string = `
@@ -33,7 +33,7 @@ export const idempotent: string = `
 `;
 
 export const others: string = `
-  acl backup bgrewriteaof bgsave bless client commandlog config debug failover hotkeys latency module monitor
+  acl backup bgrewriteaof bgsave client commandlog config debug failover hotkeys latency module monitor
   pfselftest psync publish replconf replicaof save shutdown slaveof slowlog spublish sync
 `;
 
