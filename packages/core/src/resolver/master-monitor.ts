@@ -74,6 +74,9 @@ export class MasterMonitor {
   readonly #acknowledgements = new Acknowledgements(() => this.#nodeMonitors.poll(this.#topology.master));
   readonly #cutOff = new CutOffTimeout();
   readonly #timer = new TickTimer(() => this.observe({ type: 'tick' }));
+  #confirmsByOffsets = false;
+  /** The last result of {@link confirmedThrough} for the current topology. */
+  #confirmed: { readonly node: NodeAddress; readonly through: number } | undefined;
   #loggedDiagnosis: string | undefined;
   #closed = false;
 
@@ -136,10 +139,19 @@ export class MasterMonitor {
     return Math.max(confirmUntil(this.#topology), this.#cutOff.confirmUntil);
   }
 
-  /** Returns {@link confirmedThrough}. The first call starts the polls that it needs. */
+  /** From now on, each failover has the polls and the earlier hold that {@link confirmedThrough} needs. */
+  startConfirmingByOffsets(): void {
+    // Inside a listener, the observation is only queued, so the topology does not show it yet.
+    if (this.#confirmsByOffsets) return;
+    this.#confirmsByOffsets = true;
+    this.observe({ type: 'confirms-by-offsets' });
+  }
+
+  /** Returns {@link confirmedThrough}. Thousands of waiting results can ask for the same time. */
   confirmedThrough(node: NodeAddress): number {
-    if (!this.#topology.confirmsByOffsets) this.observe({ type: 'confirms-by-offsets' });
-    return confirmedThrough(this.#topology, node);
+    if (this.#confirmed === undefined || !sameAddress(this.#confirmed.node, node))
+      this.#confirmed = { node, through: confirmedThrough(this.#topology, node) };
+    return this.#confirmed.through;
   }
 
   /** Adds a subscriber, which receives the current master in a microtask. Returns a function that removes it. */
@@ -283,6 +295,7 @@ export class MasterMonitor {
     const dated = observation.type === 'notice' ? { ...observation, lateMs: maxEventAgeMs() } : observation;
     const [topology, changes] = step(before, dated, at);
     this.#topology = topology;
+    this.#confirmed = undefined;
     this.#cutOff.update(topology);
     this.#nodeMonitors.set(pollTargets(topology, at));
     this.#timer.schedule(topology, at);

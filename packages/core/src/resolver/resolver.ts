@@ -194,6 +194,7 @@ class MasterResolver implements Resolver {
   }
 
   [confirmedThroughBrand](node: NodeAddress): number {
+    this.#monitor.startConfirmingByOffsets();
     return this.#monitor.confirmedThrough(node);
   }
 

@@ -1,0 +1,22 @@
+import { eventually } from '@switchmaster/testing';
+import { expect, test, vi } from 'vitest';
+import { confirmedThroughOf } from '../src/cross-copy.ts';
+import { MasterMonitor } from '../src/resolver/master-monitor.ts';
+import { assertNoLeaks, at, fastResolver, startFakes } from './support.ts';
+
+assertNoLeaks();
+
+test('results that are checked inside one event run the rules once', async () => {
+  await using fakes = await startFakes();
+  await using resolver = fastResolver({ sentinels: fakes.addresses });
+  const master = await resolver.master();
+  using observe = vi.spyOn(MasterMonitor.prototype, 'observe');
+  const times: number[] = [];
+  const unsubscribe = resolver.on('topology', () => {
+    unsubscribe();
+    for (let call = 0; call < 3; call++) times.push(confirmedThroughOf(resolver, master));
+  });
+  fakes.select(at(fakes.sentinels, 0), fakes.replica);
+  await eventually(() => expect(times).toHaveLength(3));
+  expect(observe.mock.calls.filter(([{ type }]) => type === 'confirms-by-offsets')).toHaveLength(1);
+});
