@@ -91,6 +91,7 @@ export class ReplyGate {
     else if (this.#confirmingUntil !== undefined) {
       this.#confirmingUntil = Math.min(this.#confirmingUntil, now());
       // After a stall, the confirmation can time out before the events that extend it have been read.
+      // The engine's `updateConfirming()` has the same rule.
       if (polledThrough() >= this.#confirmingUntil) this.#confirmingUntil = undefined;
     }
   }

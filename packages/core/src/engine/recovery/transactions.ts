@@ -34,16 +34,18 @@ export function repliesBeforeExec(
   requests: readonly Request[],
   resultOf: (exec: Request) => Buffer | undefined,
 ): (Buffer | undefined)[] {
+  const replies = requests.map((): Buffer | undefined => undefined);
   let result: Buffer | undefined;
-  const replyTo = (request: Request): Buffer | undefined => {
+  for (const [at, request] of [...requests.entries()].reverse()) {
     const { kind } = request.command;
-    if (kind === 'exec') {
-      result = resultOf(request);
-      return undefined;
-    }
-    const reply = result && (result[0] === errorMarker ? result : kind === 'multi' ? okReply : queuedReply);
+    if (kind === 'exec') result = resultOf(request);
+    else if (result) replies[at] = replyAgreeingWith(result, request);
     if (kind === 'multi') result = undefined;
-    return reply;
-  };
-  return requests.toReversed().map(replyTo).toReversed();
+  }
+  return replies;
+}
+
+function replyAgreeingWith(result: Buffer, { command }: Request): Buffer {
+  if (result[0] === errorMarker) return result;
+  return command.kind === 'multi' ? okReply : queuedReply;
 }
