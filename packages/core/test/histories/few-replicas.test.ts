@@ -163,6 +163,11 @@ cases('a master with min-replicas-to-write whose promotion was not seen', [
     actions: [...held, '20 release confirmed', '21 hold few-replicas', '130 release confirmed'],
   },
   {
+    title: 'is released when a replica connects right after a rejection',
+    history: [...waiting, [20, refuses(A)], [30, hasReplicas(A, 1)]],
+    actions: [...held, '30 release confirmed'],
+  },
+  {
     title: 'is released as soon as its replicas turn out to have stopped',
     history: [
       ...waiting,

@@ -73,6 +73,14 @@ cases('a resolver that starts during a failover', [
     actions: ['2060 start B'],
   },
   {
+    title: "keeps a promotion that is newer than its leader's report of the old master",
+    history: [
+      [0, ...allConnected, ...others, reports('s1', A), stage('s1', 'promoted', B)],
+      [10, isMaster(A)],
+    ],
+    actions: ['10 start A', '10 hold failover'],
+  },
+  {
     title: 'does not hold for a promotion that a later failover has reversed',
     history: [
       [0, ...allConnected, stage('s1', 'promoted', B)],
