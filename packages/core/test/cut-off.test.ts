@@ -71,19 +71,24 @@ test('the wait of confirmWrite() ends too', async () => {
   expect(await confirmWrite(resolver, master)).toBe(true);
 });
 
-test.each(['a stream', 'confirmWrite()'])('so does an earlier wait of %s for a failover', async (client) => {
+test.each([
+  ['a stream', '+OK'],
+  ['confirmWrite()', true],
+])('so does an earlier wait of %s for a failover', async (client, expected) => {
   const { fakes, master, resolver, send, cutOff } = await setUp({ timeoutMs: 300 });
-  const leader = at(fakes.sentinels, 0);
+  const announceStart = (): number =>
+    at(fakes.sentinels, 0).publish('+try-failover', `master mymaster ${master.host} ${master.port}`);
   // Each event extends the confirmation, until the resolver is cut off.
-  const events = setInterval(
-    () => leader.publish('+try-failover', `master mymaster ${master.host} ${master.port}`),
-    20,
-  );
+  const events = setInterval(announceStart, 20);
   onTestFinished(() => clearInterval(events));
+  master.offset++;
   await eventually(() => expect(confirmUntilOf(resolver)).toBeGreaterThan(-Infinity));
   const result = client === 'a stream' ? send('SET key 1') : confirmWrite(resolver, master);
+  // The result is waiting once its `WAIT` or its polls have been repeated.
+  const received = master.received.length;
+  await eventually(() => expect(master.received.length).toBeGreaterThan(received + 20));
   await cutOff();
-  expect(await result).toBe(client === 'a stream' ? '+OK' : true);
+  expect(await result).toBe(expected);
 });
 
 test('with hold: false, nothing waits', async () => {
