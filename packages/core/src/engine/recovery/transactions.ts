@@ -36,7 +36,7 @@ export function repliesBeforeExec(
 ): (Buffer | undefined)[] {
   const replies = requests.map((): Buffer | undefined => undefined);
   let result: Buffer | undefined;
-  for (const [at, request] of [...requests.entries()].reverse()) {
+  for (const [at, request] of [...requests.entries()].toReversed()) {
     const { kind } = request.command;
     if (kind === 'exec') result = resultOf(request);
     else if (result) replies[at] = replyAgreeingWith(result, request);
