@@ -60,8 +60,8 @@ export class Backend {
       new Journal({ ...options.journal, isExact: !options.canDeleteRanges });
     this.#errors = new ErrorReporter({
       diagnose: () => diagnose(this.resolver ?? leaseOf(client)?.current),
-      problem: () => this.connection.queue.problem,
-      hasConnected: () => isLate || this.connection.queue.hasConnected,
+      problem: () => this.connection.queue.state.problem,
+      hasConnected: () => isLate || this.connection.queue.state.hasConnected,
       throwsOnErrors: () => listener.throwsOnErrors(),
       emit: (error) => listener.error(error),
     });
@@ -115,7 +115,7 @@ export class Backend {
 
   /** Waits for the first connection attempt of the store's own client. Returns `undefined` if there is nothing to wait for. */
   untilStarted(): Promise<void> | undefined {
-    if (this.#options.client || this.connection.queue.hasConnected) return undefined;
+    if (this.#options.client || this.connection.queue.state.hasConnected) return undefined;
     return this.#awaitFirstAttempt().catch(() => {});
   }
 
@@ -136,7 +136,7 @@ export class Backend {
     const { queue } = this.connection;
     await queue.connection;
     for (let waitedMs = 0; waitedMs < startupMs; waitedMs += startupPollMs) {
-      if (queue.hasConnected || hasDiscoveryFailed(this.resolver)) return;
+      if (queue.state.hasConnected || hasDiscoveryFailed(this.resolver)) return;
       await sleep(startupPollMs);
     }
   }
@@ -157,7 +157,7 @@ export class Backend {
     const { client, resolver } = this.#options;
     this.#errors.close();
     if (this.journal.size > 0) this.#errors.reportAbandonedDeletes();
-    if (!client) this.connection.queue.destroy();
+    if (!client) this.connection.queue.connection.then((own) => own.destroy()).catch(() => {});
     if (resolver !== this.resolver) await this.resolver?.close();
   }
 }

@@ -223,7 +223,7 @@ export class ProtectedConnection {
   /** Reports each failure while the breaker is closed. After that, it reports only the outage. */
   report(error: unknown, operation: string): void {
     if (this.isAvailable) return this.#listener.error(asStoreError(error, operation));
-    if (this.#isOutageReported || !this.queue.hasConnected || this.hasEnded) return;
+    if (this.#isOutageReported || !this.queue.state.hasConnected || this.hasEnded) return;
     this.#isOutageReported = true;
     this.#listener.outage();
   }
@@ -259,7 +259,9 @@ export class ProtectedConnection {
   /** Counts only the time in which operations wait, because a new process may stall or be frozen before its first one. */
   #isConnecting(tickMs: number): boolean {
     const { hasDiscoveryFailed, connectMs } = this.#options;
-    return this.queue.isStarting && !hasDiscoveryFailed() && (this.#connectingMs += tickMs) <= connectMs;
+    return (
+      this.queue.state.isStarting && !hasDiscoveryFailed() && (this.#connectingMs += tickMs) <= connectMs
+    );
   }
 
   /** Makes one attempt, without the breaker's retry delay. */

@@ -7,12 +7,14 @@ export interface ConnectionListener {
   error(error?: unknown): void;
 }
 
+type Listeners = Set<ConnectionListener>;
+
 interface Emitter<Event extends string> {
   on(event: Event | 'connect' | 'ready' | 'error', listener: (error?: unknown) => void): unknown;
 }
 
 /** Stores that share a client also share its event listeners, which avoids `MaxListenersExceededWarning`. */
-const listenersByClient = new WeakMap<object, Set<ConnectionListener>>();
+const listenersByClient = new WeakMap<object, Listeners>();
 const leakThreshold = 500;
 const reportedClients = new WeakSet<object>();
 
@@ -22,12 +24,7 @@ export function listen<Event extends string>(
   lostEvents: readonly Event[],
   listener: ConnectionListener,
 ): () => void {
-  let listeners = listenersByClient.get(client);
-  if (!listeners) {
-    listeners = new Set();
-    listenersByClient.set(client, listeners);
-    attach(client, lostEvents, listeners);
-  }
+  const listeners = listenersByClient.get(client) ?? attach(client, lostEvents);
   // Copied, so that subscribing the same listener twice creates two subscriptions.
   const member: ConnectionListener = { ...listener };
   listeners.add(member);
@@ -39,11 +36,9 @@ export function listen<Event extends string>(
   return () => listeners.delete(member);
 }
 
-function attach<Event extends string>(
-  client: Emitter<Event>,
-  lostEvents: readonly Event[],
-  listeners: ReadonlySet<ConnectionListener>,
-): void {
+function attach<Event extends string>(client: Emitter<Event>, lostEvents: readonly Event[]): Listeners {
+  const listeners: Listeners = new Set();
+  listenersByClient.set(client, listeners);
   const notify = (method: keyof ConnectionListener) => (error?: unknown) => {
     for (const listener of [...listeners]) listener[method](error);
   };
@@ -52,4 +47,5 @@ function attach<Event extends string>(
   for (const event of lostEvents) client.on(event, notify('lost'));
   // An `error` event without a listener would also crash the process.
   client.on('error', notify('error'));
+  return listeners;
 }

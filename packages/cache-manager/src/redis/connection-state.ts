@@ -1,5 +1,5 @@
 import type { Connection } from './client.ts';
-import { isServerError } from './server-errors.ts';
+import { serverError } from './server-errors.ts';
 
 export interface ConnectionStateListener {
   /** The client connected or reconnected. */
@@ -10,8 +10,8 @@ export interface ConnectionStateListener {
 
 /** Turns a client's events into calls of `ready()` and `lost()` that strictly alternate. */
 export class ConnectionState {
-  /** The latest error since the connection last worked. */
-  error: unknown;
+  /** Why commands fail, if that is known. Not an `Error`, because ioredis attaches the arguments of `AUTH` to one. */
+  problem: string | undefined;
   readonly #listener: ConnectionStateListener;
   readonly #waiters: (() => void)[] = [];
   #connection: Connection | undefined;
@@ -45,7 +45,7 @@ export class ConnectionState {
     if (this.#isClosed) return;
     this.#connection = connection;
     this.#unlisten = connection.listen({
-      connected: () => this.setError(undefined),
+      connected: () => this.setProblem(undefined),
       ready: () => this.#becameReady(),
       // node-redis emits `reconnecting` for a planned move too, but stays ready.
       lost: () => this.lost(connection.isReady ? 'moved' : 'disconnected'),
@@ -68,12 +68,13 @@ export class ConnectionState {
   }
 
   /** Keeps an error reply, which names the cause, instead of the reset or timeout that follows it. */
-  setError(error: unknown): void {
-    if (isServerError(error) || !isServerError(this.error)) this.error = error;
+  setProblem(error: unknown): void {
+    const { message = '', code } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
+    if (serverError.test(message) || !serverError.test(this.problem ?? '')) this.problem = message || code;
   }
 
   failed(error?: unknown): void {
-    this.setError(error);
+    this.setProblem(error);
     if (this.isStarting) this.#phase = 'failing';
   }
 
@@ -86,7 +87,7 @@ export class ConnectionState {
     // A client can move to another master without reporting a lost connection.
     this.lost('moved');
     this.#phase = 'ready';
-    this.error = undefined;
+    this.problem = undefined;
     for (const resolve of this.#waiters.splice(0)) resolve();
     this.#listener.ready();
   }

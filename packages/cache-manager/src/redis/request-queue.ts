@@ -32,7 +32,7 @@ interface ConnectionLoad {
 export class RequestQueue {
   readonly #listener: RequestQueueListener;
   readonly connection: Promise<Connection>;
-  readonly #state: ConnectionState;
+  readonly state: ConnectionState;
   readonly #clock: WaitClock;
   readonly #minTimeoutMs: number;
   readonly #inFlight = new SwapRemoveSet<Request>();
@@ -54,7 +54,7 @@ export class RequestQueue {
     this.#listener = listener;
     this.#minTimeoutMs = minTimeoutMs;
     this.#clock = new WaitClock(minTimeoutMs, () => this.#expire());
-    this.#state = new ConnectionState({
+    this.state = new ConnectionState({
       ready: () => {
         this.#lastReplyAt = this.#clock.ms;
         listener.ready();
@@ -67,22 +67,8 @@ export class RequestQueue {
     });
     this.connection = Promise.resolve(source);
     if ('then' in source)
-      source.then((connection) => this.#state.attach(connection)).catch(() => this.#state.failed());
-    else this.#state.attach(source);
-  }
-
-  get hasConnected(): boolean {
-    return this.#state.hasConnected;
-  }
-
-  get isStarting(): boolean {
-    return this.#state.isStarting;
-  }
-
-  /** Why commands fail, if that is known. Text only, because ioredis attaches the arguments of `AUTH` to its error. */
-  get problem(): string | undefined {
-    const { message, code } = (this.#state.error ?? {}) as Partial<NodeJS.ErrnoException>;
-    return message || code;
+      source.then((connection) => this.state.attach(connection)).catch(() => this.state.failed());
+    else this.state.attach(source);
   }
 
   get areWritesHeld(): boolean {
@@ -105,13 +91,35 @@ export class RequestQueue {
    * @throws NotSentError if it timed out before it was sent.
    * @throws SwitchmasterError `TIMED_OUT` if it timed out after it was sent. Errors of the client are passed on.
    */
-  request(command: Command, timeoutMs: number, isUrgent = false): Promise<unknown> {
-    return this.#request(command, timeoutMs, isUrgent);
+  request(command: Request['command'], timeoutMs: number, isUrgent = false): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const id = this.#count++;
+      const now = this.#clock.ms;
+      if (this.#burst.startedAt !== now) this.#burst = { startedAt: now, since: now };
+      const request = {
+        id,
+        command,
+        burst: this.#burst,
+        timeoutMs,
+        isUrgent,
+        resolve,
+        reject,
+        wasSent: false,
+        wasInDoubt: false,
+        firstReply: undefined,
+        isSettled: false,
+        index: -1,
+      };
+      if (!isUrgent && !this.#canSend() && this.hasNoReplyFor(timeoutMs))
+        return reject(timeoutError(request));
+      this.#enqueue(request);
+      this.#drain();
+    });
   }
 
   /** Pipelines the commands and returns their replies in order. Error replies are returned, not thrown. */
   async requestAll(commands: readonly Command[], timeoutMs: number): Promise<readonly unknown[]> {
-    return (await this.#request(commands, timeoutMs, false)) as readonly unknown[];
+    return (await this.request(commands, timeoutMs)) as readonly unknown[];
   }
 
   /** Pauses or resumes all commands that are not urgent. */
@@ -155,59 +163,28 @@ export class RequestQueue {
   /** Resolves once the client is connected. */
   async ready(): Promise<void> {
     const connection = await this.connection;
-    if (!connection.isReady) await this.#state.untilReady();
+    if (!connection.isReady) await this.state.untilReady();
   }
 
   /** Unsubscribes from the client. Commands in flight still get their replies. */
   close(): void {
-    this.#state.close();
+    this.state.close();
     this.#clock.resume();
   }
 
-  /** Destroys the client, as soon as it exists. */
-  destroy(): void {
-    this.connection.then((connection) => connection.destroy()).catch(() => {});
-  }
-
-  #request(command: Request['command'], timeoutMs: number, isUrgent: boolean): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      const id = this.#count++;
-      const now = this.#clock.ms;
-      if (this.#burst.startedAt !== now) this.#burst = { startedAt: now, since: now };
-      const request = {
-        id,
-        command,
-        burst: this.#burst,
-        timeoutMs,
-        isUrgent,
-        resolve,
-        reject,
-        wasSent: false,
-        wasInDoubt: false,
-        firstReply: undefined,
-        isSettled: false,
-        index: -1,
-      };
-      if (!isUrgent && !this.#canSend() && this.hasNoReplyFor(timeoutMs))
-        return reject(timeoutError(request));
-      this.#enqueue(request);
-      this.#drain();
-    });
-  }
-
   #drain(): void {
-    const connection = this.#state.usable;
+    const connection = this.state.usable;
     if (connection) {
       if (this.#urgent.length > 0) this.#sendQueued(connection, this.#urgent);
       if (this.#waiting.length > 0 && this.#canSend()) this.#sendQueued(connection, this.#waiting);
-    } else this.#state.lost('disconnected');
+    } else this.state.lost('disconnected');
     const queued = this.#urgent.length + this.#waiting.length + (this.#heldWrites?.requests.length ?? 0);
     this.#clock.setWaiting(this.#inFlight.items.length + queued > 0);
   }
 
   /** If replies are overdue, a command sent now might get stuck in the client's write buffer. */
   #canSend(): boolean {
-    if (this.#isHeld || !this.#state.usable) return false;
+    if (this.#isHeld || !this.state.usable) return false;
     if (this.#load.inFlight === 0) this.#lastReplyAt = this.#clock.ms;
     return !this.hasNoReplyFor(this.#minTimeoutMs);
   }
@@ -253,10 +230,10 @@ export class RequestQueue {
 
   #onReply(request: Request, load: ConnectionLoad, reply: unknown): void {
     load.inFlight--;
-    if (!request.isSettled) this.#state.error = undefined;
+    if (!request.isSettled) this.state.problem = undefined;
     if (isSingle(request.command)) this.#recordReply(request.burst, request.command, reply);
     if (request.isSettled) this.#listener.late();
-    else if (load !== this.#load && !this.#state.isClosed) {
+    else if (load !== this.#load && !this.state.isClosed) {
       if (isSingle(request.command) && isWrite(request.command)) request.firstReply ??= reply;
       this.#requeue(request);
     } else this.#finish(request).resolve(isSingle(request.command) ? (request.firstReply ?? reply) : reply);
@@ -266,15 +243,15 @@ export class RequestQueue {
   #onError(request: Request, load: ConnectionLoad, error: unknown): void {
     load.inFlight--;
     if (isFromWorkingMaster(error)) this.#recordReply(request.burst, [], error);
-    else if (this.#state.usable) this.#state.setError(error);
+    else if (this.state.usable) this.state.setProblem(error);
     if (request.isSettled) return;
     // An IN_DOUBT error (outcome unknown) can arrive after the client has reconnected. With `durable`, every
     // retry may fail the same way, so the command is retried only once.
     const isFirstInDoubt = isSwitchmasterError(error) && error.code === 'IN_DOUBT' && !request.wasInDoubt;
     request.wasInDoubt ||= isFirstInDoubt;
     // The command may have run, but cache commands are idempotent, so it is resent while its caller is still waiting.
-    const isDisconnected = !isServerError(error) && !this.#state.usable;
-    const shouldResend = (isDisconnected || isFirstInDoubt) && !this.#state.isClosed;
+    const isDisconnected = !isServerError(error) && !this.state.usable;
+    const shouldResend = (isDisconnected || isFirstInDoubt) && !this.state.isClosed;
     if (shouldResend) this.#requeue(request);
     else this.#finish(request).reject(error);
     this.#drain();
@@ -303,7 +280,7 @@ export class RequestQueue {
       (requests) => requests.filter(isDue),
     );
     if (due.length === 0) return;
-    if (due[0]?.wasSent && this.#state.usable) this.#state.setError(timeoutError(due[0]));
+    if (due[0]?.wasSent && this.state.usable) this.state.setProblem(timeoutError(due[0]));
     this.#urgent = this.#urgent.filter((request) => !isDue(request));
     this.#waiting = this.#waiting.filter((request) => !isDue(request));
     if (held) held.requests = held.requests.filter((request) => !isDue(request));

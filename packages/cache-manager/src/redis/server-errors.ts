@@ -1,7 +1,7 @@
 import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
 
 /** A Redis error reply starts with an uppercase code. */
-const serverError = /^[A-Z]{2,} /;
+export const serverError: RegExp = /^[A-Z]{2,} /;
 /** Error replies of a server that is temporarily unavailable. They count as failures for the circuit breaker. */
 const unavailable = /^(?:READONLY|LOADING|BUSY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|UNBLOCKED) /;
 /** Error replies of a master that serves reads, but for now refuses all writes, including deletes. */
