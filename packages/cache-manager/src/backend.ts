@@ -4,6 +4,7 @@ import type { ResolverLease } from '@switchmaster/core/adapter';
 import { clientLeases, diagnose } from '@switchmaster/core/internal';
 import type { Breaker } from './breaker/breaker.ts';
 import { ProtectedConnection } from './breaker/protected-connection.ts';
+import { activeMsSince, clock } from './clock.ts';
 import type { EntriesOptions } from './entries/common.ts';
 import { EntryReader } from './entries/reader.ts';
 import { EntryWriter } from './entries/writer.ts';
@@ -131,12 +132,13 @@ export class Backend {
     return connection.client;
   }
 
-  /** Counts polls instead of elapsed time, because a starting application often stalls the event loop. */
+  /** Does not count event-loop stalls, which are common in a starting application. */
   async #awaitFirstAttempt(): Promise<void> {
     const { queue } = this.connection;
     await queue.connection;
-    for (let waitedMs = 0; waitedMs < startupMs; waitedMs += startupPollMs) {
+    for (let waitedMs = 0, polledAt = 0; waitedMs < startupMs; waitedMs += activeMsSince(polledAt)) {
       if (queue.state.hasConnected || hasDiscoveryFailed(this.resolver)) return;
+      polledAt = clock.now();
       await sleep(startupPollMs);
     }
   }

@@ -9,3 +9,6 @@ export const clock: Pick<
   typeof globalThis & typeof performance,
   'now' | 'setTimeout' | 'clearTimeout' | 'setInterval' | 'clearInterval' | 'setImmediate'
 > = { now: () => performance.now(), setTimeout, clearTimeout, setInterval, clearInterval, setImmediate };
+
+/** The time since `start`, within one event-loop iteration. Anything beyond 100 ms is a stall, and does not count. */
+export const activeMsSince = (start: number): number => Math.min(100, clock.now() - start);

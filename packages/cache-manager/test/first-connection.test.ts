@@ -8,11 +8,13 @@ import {
 import { createRedis } from '@switchmaster/ioredis';
 import { createClient } from '@switchmaster/node-redis';
 import { closedAddress, closedPort } from '@switchmaster/test-support/closed-port';
-import { eventually, startCluster } from '@switchmaster/testing';
+import { eventually, startCluster, startFakeSentinel } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { createClient as createPlainClient } from 'redis';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { useFakeClock, useRealClock } from './fake-clock.ts';
+import { clock } from '../src/clock.ts';
+import { createLegacyStore } from '../src/legacy-store.ts';
 import { SwitchmasterStore } from '../src/store.ts';
 
 beforeEach(() => {
@@ -83,6 +85,55 @@ test.each<[string, Situation, string | undefined, number]>([
   await vi.advanceTimersByTimeAsync(5000);
   expect(await read).toEqual([value, expect.closeTo(waitedMs, -1)]);
   await store.disconnect();
+});
+
+/** Makes each event-loop iteration of the store's timers seem to take `ms`. Returns the time that has passed. */
+function slowDown(ms: number): () => number {
+  let now = 0;
+  useFakeClock();
+  clock.now = () => now;
+  clock.setInterval = ((tick: () => void, tickMs: number) =>
+    setInterval(() => ((now += ms), tick()), tickMs)) as typeof setInterval;
+  return () => now;
+}
+
+test.each([
+  ['the first read', 20, false, 'get', 2200],
+  ['the first read', 100, false, 'get', 3000],
+  ['a write to a hung master', 20, true, 'set', 680],
+] as const)('%s ends in time if iterations take %i ms', async (_, iterationMs, isReady, method, waitedMs) => {
+  const now = slowDown(iterationMs);
+  const client = Object.assign(new Client(), { isReady, sendCommand: () => new Promise<string>(() => {}) });
+  const store = new SwitchmasterStore({ client, readTimeoutMs: 20 });
+  const endedAt = store[method]('key', 'value').then(now);
+  await vi.advanceTimersByTimeAsync(3000);
+  await Promise.all([store.disconnect(), vi.advanceTimersByTimeAsync(3000)]);
+  expect(await endedAt).toBe(waitedMs);
+});
+
+test('stalls do not use up the wait of the first read', async () => {
+  slowDown(10_000);
+  const client = new Client();
+  const store = new SwitchmasterStore({ client });
+  const read = store.get('key');
+  await vi.advanceTimersByTimeAsync(15 * 25);
+  client.becomeReady();
+  expect(await read).toBe('value');
+  await store.disconnect();
+});
+
+test('the startup of cache-manager 5 counts time, not polls', async () => {
+  await using sentinel = await startFakeSentinel();
+  sentinel.hang();
+  const resolver = { name: 'mymaster', sentinels: [sentinel], commandTimeoutMs: 60_000 };
+  const store = createLegacyStore({ resolver });
+  let now = 0;
+  vi.spyOn(clock, 'now').mockImplementation(() => (now += 100));
+  await Promise.resolve(store.create());
+  const waitedMs = now;
+  await store.disconnect();
+  // Ten polls, each of which reads the clock twice.
+  expect(waitedMs).toBe(2000);
 });
 
 test('the first read does not wait for a client that was refused before the store existed', async () => {

@@ -58,7 +58,6 @@ export class ProtectedConnection {
   readonly #unfollow: (() => void) | undefined;
   #breaker: Breaker = closed;
   #attempt = 0;
-  #connectingMs = 0;
   #recovery: Promise<void> | undefined;
   #pending = new PendingOperations();
   #isFlushing = false;
@@ -72,6 +71,7 @@ export class ProtectedConnection {
     this.#options = options;
     this.#listener = listener;
     const { source, resolver, readTimeoutMs, writeTimeoutMs, clearTimeoutMs } = options;
+    const { connectMs, hasDiscoveryFailed } = options;
     this.queue = new RequestQueue(source, Math.min(readTimeoutMs, writeTimeoutMs, clearTimeoutMs), {
       ready: () => this.#dispatch('ready'),
       lost: (cause) => {
@@ -81,7 +81,8 @@ export class ProtectedConnection {
       late: () => this.#dispatch('late'),
     });
     // Operations wait behind the application's messages on the same client, whose resolver the store may not know.
-    this.queue.suspendTimeoutsWhile((tickMs) => remainingPublishDelayMs() > 0 || this.#isConnecting(tickMs));
+    this.queue.clock.stopWhile(() => remainingPublishDelayMs() > 0);
+    this.queue.clock.stopWhile(() => this.queue.state.isStarting && !hasDiscoveryFailed(), connectMs);
     this.#replayer = new Replayer({
       ...options,
       queue: this.queue,
@@ -254,14 +255,6 @@ export class ProtectedConnection {
 
   get #isWritable(): boolean {
     return this.isAvailable && !this.queue.areWritesHeld;
-  }
-
-  /** Counts only the time in which operations wait, because a new process may stall or be frozen before its first one. */
-  #isConnecting(tickMs: number): boolean {
-    const { hasDiscoveryFailed, connectMs } = this.#options;
-    return (
-      this.queue.state.isStarting && !hasDiscoveryFailed() && (this.#connectingMs += tickMs) <= connectMs
-    );
   }
 
   /** Makes one attempt, without the breaker's retry delay. */

@@ -33,7 +33,7 @@ export class RequestQueue {
   readonly #listener: RequestQueueListener;
   readonly connection: Promise<Connection>;
   readonly state: ConnectionState;
-  readonly #clock: WaitClock;
+  readonly clock: WaitClock;
   readonly #minTimeoutMs: number;
   readonly #inFlight = new SwapRemoveSet<Request>();
   #urgent: Request[] = [];
@@ -53,10 +53,11 @@ export class RequestQueue {
   ) {
     this.#listener = listener;
     this.#minTimeoutMs = minTimeoutMs;
-    this.#clock = new WaitClock(minTimeoutMs, () => this.#expire());
+    const isOverdue = (): boolean => this.hasNoReplyFor(minTimeoutMs);
+    this.clock = new WaitClock(minTimeoutMs, () => this.#expire(), isOverdue);
     this.state = new ConnectionState({
       ready: () => {
-        this.#lastReplyAt = this.#clock.ms;
+        this.#lastReplyAt = this.clock.ms;
         listener.ready();
         this.#drain();
       },
@@ -82,7 +83,7 @@ export class RequestQueue {
 
   /** Whether requests have been waiting for `timeoutMs` without any reply. */
   hasNoReplyFor(timeoutMs: number): boolean {
-    return this.#clock.ms - this.#lastReplyAt >= timeoutMs;
+    return this.clock.ms - this.#lastReplyAt >= timeoutMs;
   }
 
   /**
@@ -94,7 +95,7 @@ export class RequestQueue {
   request(command: Request['command'], timeoutMs: number, isUrgent = false): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const id = this.#count++;
-      const now = this.#clock.ms;
+      const now = this.clock.ms;
       if (this.#burst.startedAt !== now) this.#burst = { startedAt: now, since: now };
       const request = {
         id,
@@ -139,12 +140,7 @@ export class RequestQueue {
   /** Lets no request time out until {@link resumeTimeouts}, but for at most `maxMs`. */
   suspendTimeouts(maxMs: number): void {
     this.#resumesAtReply = false;
-    this.#clock.pause(maxMs);
-  }
-
-  /** From now on, timeouts do not count the time in which `condition` holds. */
-  suspendTimeoutsWhile(condition: (tickMs: number) => boolean): void {
-    this.#clock.isStopped = condition;
+    this.clock.pause(maxMs);
   }
 
   /** Takes effect at the next reply, because the client may still be settling its commands with the old master. */
@@ -169,7 +165,7 @@ export class RequestQueue {
   /** Unsubscribes from the client. Commands in flight still get their replies. */
   close(): void {
     this.state.close();
-    this.#clock.resume();
+    this.clock.resume();
   }
 
   #drain(): void {
@@ -179,13 +175,13 @@ export class RequestQueue {
       if (this.#waiting.length > 0 && this.#canSend()) this.#sendQueued(connection, this.#waiting);
     } else this.state.lost('disconnected');
     const queued = this.#urgent.length + this.#waiting.length + (this.#heldWrites?.requests.length ?? 0);
-    this.#clock.setWaiting(this.#inFlight.items.length + queued > 0);
+    this.clock.setWaiting(this.#inFlight.items.length + queued > 0);
   }
 
   /** If replies are overdue, a command sent now might get stuck in the client's write buffer. */
   #canSend(): boolean {
     if (this.#isHeld || !this.state.usable) return false;
-    if (this.#load.inFlight === 0) this.#lastReplyAt = this.#clock.ms;
+    if (this.#load.inFlight === 0) this.#lastReplyAt = this.clock.ms;
     return !this.hasNoReplyFor(this.#minTimeoutMs);
   }
 
@@ -221,9 +217,9 @@ export class RequestQueue {
   }
 
   #recordReply(burst: Burst, command: Command, reply: unknown): unknown {
-    if (this.#resumesAtReply) this.#clock.resume();
+    if (this.#resumesAtReply) this.clock.resume();
     this.#resumesAtReply = false;
-    this.#lastReplyAt = this.#clock.ms;
+    this.#lastReplyAt = this.clock.ms;
     recordProgress(burst, command, reply, this.#lastReplyAt);
     return reply;
   }
@@ -274,7 +270,7 @@ export class RequestQueue {
 
   /** Rejects the requests that have timed out. */
   #expire(): void {
-    const isDue = ({ burst, timeoutMs }: Request): boolean => this.#clock.ms - burst.since >= timeoutMs;
+    const isDue = ({ burst, timeoutMs }: Request): boolean => this.clock.ms - burst.since >= timeoutMs;
     const held = this.#heldWrites;
     const due = [this.#inFlight.items, this.#urgent, this.#waiting, held?.requests ?? []].flatMap(
       (requests) => requests.filter(isDue),
