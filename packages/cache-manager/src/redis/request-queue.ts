@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks';
 import { isSwitchmasterError } from '@switchmaster/core';
 import type { Connection } from './client.ts';
 import { ConnectionState, type ConnectionStateListener } from './connection-state.ts';
@@ -97,7 +98,7 @@ export class RequestQueue {
       const id = this.#count++;
       const now = this.clock.ms;
       if (this.#burst.startedAt !== now) this.#burst = { startedAt: now, since: now };
-      const request = {
+      const request: Request = {
         id,
         command,
         burst: this.#burst,
@@ -109,12 +110,14 @@ export class RequestQueue {
         wasInDoubt: false,
         firstReply: undefined,
         isSettled: false,
+        context: undefined,
         index: -1,
       };
       if (!isUrgent && !this.#canSend() && this.hasNoReplyFor(timeoutMs))
         return reject(timeoutError(request));
       this.#enqueue(request);
       this.#drain();
+      if (!request.wasSent) request.context = new AsyncResource('switchmaster.cache');
     });
   }
 
@@ -188,8 +191,11 @@ export class RequestQueue {
   #sendQueued(connection: Connection, queue: Request[]): void {
     // Requests that are resent were appended after newer ones.
     if (queue.length > 1) queue.sort((one, other) => one.id - other.id);
-    for (const request of queue.splice(0))
-      if (!this.#heldWrites?.add(request)) this.#send(connection, request);
+    for (const request of queue.splice(0)) {
+      if (this.#heldWrites?.add(request)) continue;
+      if (request.context) request.context.runInAsyncScope(() => this.#send(connection, request));
+      else this.#send(connection, request);
+    }
   }
 
   #send(connection: Connection, request: Request): void {
@@ -254,6 +260,7 @@ export class RequestQueue {
   }
 
   #requeue(request: Request): void {
+    request.context ??= new AsyncResource('switchmaster.cache');
     this.#inFlight.delete(request);
     this.#enqueue(request);
   }

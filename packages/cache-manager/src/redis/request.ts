@@ -1,3 +1,4 @@
+import type { AsyncResource } from 'node:async_hooks';
 import { SwitchmasterError } from '@switchmaster/core';
 import type { Indexed } from './swap-remove-set.ts';
 
@@ -30,6 +31,8 @@ export interface Request extends Indexed {
    */
   firstReply: unknown;
   isSettled: boolean;
+  /** The caller's async context, for tracers. It is captured only if the request has to wait. */
+  context: AsyncResource | undefined;
 }
 
 /** The time allowed for each value, and for each 1,000 characters: 5,000 values or 5 MB per second. */
