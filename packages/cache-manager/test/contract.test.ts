@@ -272,6 +272,18 @@ it('exposes its client', async () => {
 });
 
 describe('errors', () => {
+  it('no longer reach a listener after off()', async () => {
+    expectWarnings(/^GET failed: WRONGTYPE/);
+    const [removed, kept] = [vi.fn<() => void>(), vi.fn<() => void>()];
+    const store = autoDisconnect(new SwitchmasterStore({ client: redis }));
+    store.on('error', removed).on('error', kept);
+    await redis.lpush('cache::list', 'x');
+    await store.get('list');
+    expect(store.off('error', removed)).toBe(store);
+    await store.get('list');
+    expect([removed.mock.calls.length, kept.mock.calls.length]).toEqual([1, 2]);
+  });
+
   it('thrown by a listener do not affect the operation', async () => {
     expectWarnings(/^GET failed: WRONGTYPE/);
     const store = autoDisconnect(new SwitchmasterStore({ client: redis }));
