@@ -26,8 +26,13 @@ const optionNames: readonly string[] = [
   'memory',
 ];
 
-/** Options of other stores that have another name here. */
+const onKeyv =
+  'assign it to the Keyv, as the README of @switchmaster/cache-manager shows under "Serialization"';
+
+/** Options of other stores that have another name or place here. */
 const renamed = new Map([
+  ['serialize', onKeyv],
+  ['deserialize', onKeyv],
   ['ttl', 'use `ttlMs`'],
   ['namespaceSeparator', 'use `keyPrefixSeparator`'],
 ]);

@@ -43,6 +43,7 @@ describe('parseStoreOptions()', () => {
       { resolver: { ttlMs: 1, db: 2 } },
       /of createStore\(\)\n.*\{ resolver, ttlMs \}.*\n.*createRedis\(resolver, \{ db \}/,
     ],
+    [{ client, serialize: String, deserialize: String }, /`deserialize`.*; assign .* "Serialization"/],
     [{ client, namespace: '' }, /`namespace`: expected/],
     [
       { client, readTimeoutMs: 0 },
