@@ -391,6 +391,22 @@ describe('the result of a call', () => {
     await expect(clients.run(call)).rejects.toMatchObject({ code: 'IN_DOUBT' });
   });
 
+  it('is in doubt if the new master never becomes usable, and does not keep close() waiting', async () => {
+    await using fixture = await createFixture({ masterTimeoutMs: 500 });
+    const { clients, fakes, resolver } = fixture;
+    await clients.get();
+    const late = new PendingCall<string>();
+    const outcome = clients.run(() => late.result, { repeat: 'moved' }).catch(codeOf);
+    await fakes.replica.close();
+    fakes.announce(fakes.replica);
+    await eventually(() => expect(resolver.diagnose()?.message).toContain('ECONNREFUSED'));
+    fakes.master.offset++;
+    late.resolve('OK');
+    await new Promise(setImmediate);
+    await clients.close();
+    expect(await outcome).toBe('IN_DOUBT');
+  });
+
   it('is returned if it arrives while the factory closes, before the resolver is closed', async () => {
     const pending = new PendingCall<string>();
     await using fixture = await createFixture({ close: () => pending.resolve('OK') });

@@ -1,6 +1,6 @@
 import { AsyncResource } from 'node:async_hooks';
 import { formatAddress } from '../address.ts';
-import { after, keepProcessAlive, now, sleep } from '../clock.ts';
+import { after, afterIo, keepProcessAlive, now, sleep } from '../clock.ts';
 import { Queue } from '../queue.ts';
 import { SwitchmasterError } from '../errors.ts';
 import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
@@ -149,10 +149,7 @@ export class CallQueue<Client> {
     const sentAt = (call.options.blocking ?? call.options.isWaiting) ? undefined : now();
     const onResult = (result: unknown): void => {
       handle.replyReceived(sentAt);
-      handle.results.check((isSafe) => {
-        if (isSafe) call.resolve(result);
-        else this.#retryOrReject(call, handle, 'lost', inDoubt(handle, true), true);
-      });
+      this.#deliver(call, handle, result);
     };
     const onError = (error: unknown): void => {
       if (error === abandoned) {
@@ -170,6 +167,24 @@ export class CallQueue<Client> {
       .then(onResult, onError)
       .catch(call.reject)
       .then(() => handle.callEnded(sentAt));
+  }
+
+  /** A result can wait for the outcome of a failover, which has no limit if the new master is unusable. */
+  #deliver(call: Call<Client>, handle: ClientHandle<Client>, result: unknown): void {
+    let isDecided = false;
+    let cancelTimeout = (): void => {};
+    handle.results.check((isSafe) => {
+      if (isDecided) return;
+      isDecided = true;
+      cancelTimeout();
+      if (isSafe) call.resolve(result);
+      else this.#retryOrReject(call, handle, 'lost', inDoubt(handle, true), true);
+    });
+    if (isDecided) return;
+    cancelTimeout = afterIo(this.#settings.resultTimeoutMs, () => {
+      isDecided = true;
+      call.reject(inDoubt(handle, true));
+    });
   }
 
   /** `wasSilent`: the client has received no reply since the call was sent. */

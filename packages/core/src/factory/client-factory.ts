@@ -10,6 +10,9 @@ import type { ClientFactory, ClientFactoryOptions, FactorySettings, RunOptions }
 
 const defaultMasterTimeoutMs = 10_000;
 
+/** Outlasts the hold of a planned failover, so that a short `masterTimeoutMs` puts no result in doubt. */
+const minResultTimeoutMs = 3000;
+
 /**
  * Adds failover to a client library that connects to one fixed address. The factory creates a client for each new master
  * and closes the previous one.
@@ -90,12 +93,14 @@ function settingsOf<Client>(options: ClientFactoryOptions<Client>): FactorySetti
   if (typeof create !== 'function') throw invalid('create', 'a function', kindOf(create));
   // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option names.
   const { diagnose, mostPending, patienceMs } = options;
+  const masterTimeoutMs = options.masterTimeoutMs ?? patienceMs ?? defaultMasterTimeoutMs;
   return {
     create: options.create,
     close: (client) => options.close(client),
     classifyError: options.classifyError ?? diagnose ?? (() => undefined),
     maxPending: options.maxPending ?? mostPending ?? Infinity,
-    masterTimeoutMs: options.masterTimeoutMs ?? patienceMs ?? defaultMasterTimeoutMs,
+    masterTimeoutMs,
+    resultTimeoutMs: Math.max(masterTimeoutMs, minResultTimeoutMs),
   };
 }
 

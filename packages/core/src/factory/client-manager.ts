@@ -87,12 +87,13 @@ export class ClientManager<Client> {
     this.#replace(old, closed);
   }
 
-  /** Resolves when all clients are closed and their last results are delivered. */
+  /** Resolves when all clients are closed and their last results are delivered, or when those have timed out. */
   async closeAll(): Promise<void> {
     this.#current = undefined;
     this.#cancelRetry?.();
     const results = [...this.#closing].map((handle) => handle.results.drained());
-    await Promise.all([...results, ...[...this.#open].map((handle) => this.#close(handle))]);
+    const closed = [...this.#open].map((handle) => this.#close(handle));
+    await atMost(this.#settings.resultTimeoutMs, Promise.all([...results, ...closed]));
   }
 
   #replace(old: ClientHandle<Client>, oldCalls: Promise<void>): void {

@@ -36,6 +36,8 @@ export interface FactorySettings<Client> extends Pick<ClientFactoryOptions<Clien
   readonly classifyError: (error: unknown) => CallFailure | undefined;
   readonly maxPending: number;
   readonly masterTimeoutMs: number;
+  /** How long a result waits for the outcome of a failover. */
+  readonly resultTimeoutMs: number;
 }
 
 /**
