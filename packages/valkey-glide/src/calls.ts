@@ -6,10 +6,10 @@ import {
   remainingPublishDelayMs,
   validate,
 } from '@switchmaster/core/internal';
-import { ClosingError, TimeoutError, type Batch, type GlideClient } from '@valkey/valkey-glide';
+import { ClosingError, type Batch, type GlideClient } from '@valkey/valkey-glide';
 import { CircuitBreaker } from './circuit-breaker.ts';
 import { Connection } from './connection.ts';
-import { breakerError, closedError, outcomeOf, translateError } from './errors.ts';
+import { breakerError, closedError, outcomeOf, timeoutError, translateError } from './errors.ts';
 import { LinkedList } from './linked-list.ts';
 import { hasReplicaRoute, streamOptionsOf, type GlideOptions } from './options.ts';
 import { ReplicaRoute } from './replica-route.ts';
@@ -157,7 +157,7 @@ export class Calls {
       timeout?.remove();
       this.#startWaiting();
     };
-    const expire = (): void => (reject(new TimeoutError('timed out')), release());
+    const expire = (): void => (reject(timeoutError(diagnose(this.connection.resolver))), release());
     const readTimeout = kind === 'read' ? this.#readTimeouts?.add(expire) : undefined;
     const timeout = kind === 'command' || kind === 'read' ? this.#requestTimeouts.add(expire) : undefined;
     const finish = (): void => (this.#countUnanswered(call, -1), release());

@@ -11,6 +11,11 @@ export function closedError(): Error {
   );
 }
 
+/** With GLIDE's own message. `cause` is the reason why the master is unusable, if it is. */
+export function timeoutError(cause: Error | undefined): Error {
+  return Object.assign(new glide.TimeoutError('timed out'), cause && { cause });
+}
+
 export function breakerError(): Error {
   const { CircuitBreakerError = glide.RequestError } = glide as Partial<typeof glide>;
   return new CircuitBreakerError('Client circuit breaker is open');
