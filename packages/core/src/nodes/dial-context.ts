@@ -1,13 +1,13 @@
 import type { Socket } from 'node:net';
 import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
-import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
+import { SwitchmasterError } from '../errors.ts';
 import type { ReadCandidates } from '../topology/replicas/replicas.ts';
 import type { Fitness } from '../topology/replicas/replica-fitness.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { isBusy } from './busy.ts';
-import { queryRole, queryBusyRole, openNodeForQuery } from './node.ts';
+import { nodeFailure, queryRole, queryBusyRole, openNodeForQuery } from './node.ts';
 
 /** The kind of node to connect to. */
 export type ConnectRole = 'master' | 'replica';
@@ -73,7 +73,7 @@ export async function dialAndCheckRole(
     return { connection, address, role: await query(connection, endpoint) };
   } catch (error) {
     connection?.destroy();
-    return { error: asSwitchmasterError(error, 'MASTER_UNREACHABLE') };
+    return { error: nodeFailure(error, endpoint) };
   }
 }
 

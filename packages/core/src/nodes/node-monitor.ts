@@ -8,7 +8,7 @@ import type { Unreachable } from '../topology/state/topology.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { checkRoleOrDeadSocket } from './dead-connection.ts';
-import { openNodeForQuery } from './node.ts';
+import { nodeFailure, openNodeForQuery } from './node.ts';
 
 /**
  * Why clients' sockets to a node may be stale.
@@ -129,7 +129,8 @@ export class NodeMonitor {
       // A promotion closes all connections, also one that is just being opened. So the first failure is retried at once.
       const shouldRetry = mayRetry && this.#connection === undefined && isBroken(error);
       this.#drop();
-      return shouldRetry ? await this.#queryRole(false) : { kind: 'unreachable', error: error as Error };
+      if (shouldRetry) return await this.#queryRole(false);
+      return { kind: 'unreachable', error: nodeFailure(error, this.#endpoint) };
     }
   }
 

@@ -1,5 +1,11 @@
 import { now } from '../clock.ts';
-import { markTransient, isSwitchmasterError, SwitchmasterError, toSentence } from '../errors.ts';
+import {
+  asSwitchmasterError,
+  markTransient,
+  isSwitchmasterError,
+  SwitchmasterError,
+  toSentence,
+} from '../errors.ts';
 import { parseInstance } from '../topology/identity/node-identity.ts';
 import { parseHello, parseRole, type Instance, type NodeRole } from '../topology/replies/node-role.ts';
 import {
@@ -10,7 +16,8 @@ import {
 } from '../topology/replies/queries.ts';
 import { isAuthError } from '../wire/command.ts';
 import { Connection } from '../wire/connection.ts';
-import { describeEndpoint, type Endpoint } from '../wire/dial.ts';
+import { describeEndpoint, hasReplied, type Endpoint } from '../wire/dial.ts';
+import { reachedServerErrors } from '../wire/reached.ts';
 import { ReplyError } from '../wire/resp/reply.ts';
 import { markBusy } from './busy.ts';
 
@@ -88,6 +95,16 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
     const failure = new SwitchmasterError(code, message);
     throw error instanceof ReplyError && error.code === 'BUSY' ? markBusy(failure) : failure;
   }
+}
+
+/** The error to report when a node's role could not be queried. */
+export function nodeFailure(cause: unknown, endpoint: Endpoint): SwitchmasterError {
+  const error = asSwitchmasterError(cause, 'MASTER_UNREACHABLE');
+  const isSlow = error.code === 'TIMED_OUT';
+  const advice = 'If it is only slow, raise `commandTimeoutMs`.';
+  const failure = isSlow ? new SwitchmasterError(error.code, `${error.message} ${advice}`) : error;
+  if (isSlow || hasReplied(endpoint)) reachedServerErrors.add(failure);
+  return failure;
 }
 
 export function foreignNodeError(endpoint: Endpoint): SwitchmasterError {

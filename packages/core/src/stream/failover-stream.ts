@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
-import { after, immediate, nextTick, now } from '../clock.ts';
+import { immediate, nextTick, now } from '../clock.ts';
 import type { Connection } from '../engine/connection.ts';
 import { enqueue } from '../engine/engine.ts';
 import type { ClientEffect, Event } from '../engine/events.ts';
@@ -15,7 +15,7 @@ import { Driver } from './driver.ts';
 import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
 import { SocketLike, unfinished } from './socket-like.ts';
 import type { FailoverStream } from './types.ts';
-import { warnOfWait } from './wait-warning.ts';
+import { warnIfNotConnected, warnOfWait, watchMaster } from './wait-warning.ts';
 import { WriteBuffer } from './write-buffer.ts';
 import { WriteCallbacks, type Callback, type WriteProgress } from './write-callbacks.ts';
 
@@ -38,15 +38,13 @@ export function createFailoverStream(resolver: Resolver, options: AdapterStreamO
 
 const highWaterMark = 65_536;
 
-/** A stream that has no other way to report a missing master prints a warning after this time. */
-const warnAfterMs = 3000;
-
 class EngineStream extends SocketLike implements FailoverStream {
   lostBy: Error | undefined;
   readonly #driver: Driver;
   readonly #writes: WriteBuffer;
   readonly #callbacks = new WriteCallbacks(() => this.#progress);
   readonly #cancelWarning: (() => void) | undefined;
+  readonly #stopWatching: (() => void) | undefined;
   #prefersMaster = false;
   #needsDrain = false;
   #wasHeld: boolean | undefined;
@@ -70,7 +68,10 @@ class EngineStream extends SocketLike implements FailoverStream {
       [options.onWaiting, options.connectTimeoutMs, options.masterTimeoutMs].every(
         (one) => one === undefined,
       );
-    this.#cancelWarning = isSilent ? after(warnAfterMs, () => warnOfWait(resolver)) : undefined;
+    this.#cancelWarning = isSilent ? warnIfNotConnected(resolver) : undefined;
+    // A library's own timeouts do not say why a command has waited.
+    if ((isSilent || options.clientTimeoutsMs) && options.role !== 'replica')
+      this.#stopWatching = watchMaster(resolver, (reason) => this.#reportWait(reason));
   }
 
   get isHeld(): boolean {
@@ -197,6 +198,7 @@ class EngineStream extends SocketLike implements FailoverStream {
   override _destroy(error: Error | null, callback: Callback): void {
     this.stopTimeout();
     this.#cancelWarning?.();
+    this.#stopWatching?.();
     this.#enqueue();
     this.#driver.dispatch({ type: 'destroy' });
     callback(error);
@@ -273,6 +275,13 @@ class EngineStream extends SocketLike implements FailoverStream {
     this.#wasHeld ??= false;
     this.emit(hasMoved ? 'move' : 'connect', address);
     if (!hasMoved) this.emit('ready');
+  }
+
+  /** An open connection has no failed attempt to report. An adapter can turn `unavailable` into its library's error. */
+  #reportWait(reason: Error): void {
+    if (this.#wasHeld === undefined || !this.writable) return;
+    const isUnreported = this.isHeld ? !this.emit('unavailable', reason) : this.pending > 0;
+    if (isUnreported) warnOfWait(this.#driver.resolver);
   }
 
   #emitStateChanges(): void {

@@ -1,18 +1,44 @@
+import { after, every } from '../clock.ts';
+import type { SwitchmasterError } from '../errors.ts';
 import { diagnose } from '../resolver/diagnose.ts';
 import type { Resolver } from '../resolver/types.ts';
 
+/** A wait that nothing else reports is reported after this time. */
+const reportAfterMs = 3000;
+
 const warnedAbout = new WeakSet<Resolver>();
 
-/** Prints why there is no master, once per resolver. */
-export function warnOfWait(resolver: Resolver): void {
+/** Prints why there is no master, once per resolver and outage. */
+export function warnOfWait(resolver: Resolver, advice = ''): void {
   const reason = warnedAbout.has(resolver) ? undefined : diagnose(resolver)?.message;
   if (reason === undefined) return;
   warnedAbout.add(resolver);
-  process.emitWarning(
-    `A failover stream is still waiting for "${resolver.name}". ${reason} Set \`masterTimeoutMs\` to limit the wait.`,
-    {
-      type: 'SwitchmasterWarning',
-      code: 'SWITCHMASTER_WAITING',
-    },
-  );
+  process.emitWarning(`A failover stream is still waiting for "${resolver.name}". ${reason}${advice}`, {
+    type: 'SwitchmasterWarning',
+    code: 'SWITCHMASTER_WAITING',
+  });
+}
+
+/** For a stream without a timeout. Returns a function that cancels the warning. */
+export function warnIfNotConnected(resolver: Resolver): () => void {
+  return after(reportAfterMs, () => warnOfWait(resolver, ' Set `masterTimeoutMs` to limit the wait.'));
+}
+
+/** Calls `report` repeatedly while the master stays unusable, unless a hold is the only reason. Returns its undo. */
+export function watchMaster(resolver: Resolver, report: (reason: SwitchmasterError) => void): () => void {
+  let stopChecking: (() => void) | undefined;
+  const check = (): void => {
+    const reason = diagnose(resolver);
+    if (reason && (reason.code !== 'TIMED_OUT' || resolver.topology.phase !== 'holding')) report(reason);
+  };
+  const unsubscribe = resolver.on('topology', ({ phase, verified }) => {
+    if (phase === 'holding' || (!verified && phase !== 'closed'))
+      stopChecking ??= every(reportAfterMs, check);
+    else {
+      stopChecking?.();
+      stopChecking = undefined;
+      warnedAbout.delete(resolver);
+    }
+  });
+  return () => (unsubscribe(), stopChecking?.());
 }

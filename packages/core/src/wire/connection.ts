@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { TLSSocket, type PeerCertificate } from 'node:tls';
 import { addressKey } from '../address.ts';
-import { deadline, now } from '../clock.ts';
+import { deadline, nextTick, now } from '../clock.ts';
 import { SwitchmasterError, toSentence, type SwitchmasterErrorCode } from '../errors.ts';
 import type { Query, Restriction } from '../auth/permissions.ts';
 import { currentCredentials, DynamicCredentials, type StaticCredentials } from '../auth/credentials.ts';
@@ -33,6 +33,8 @@ const maxPushesPerSecond = 5000;
 export class Connection {
   /** When data was last received. */
   lastByteAt: number = now();
+  /** The remote IP address and port. A closed socket no longer has them. */
+  readonly peer: string | undefined;
   readonly #endpoint: Endpoint;
   readonly #credentials: StaticCredentials;
   readonly #socket: Socket;
@@ -43,6 +45,9 @@ export class Connection {
   /** The `AUTH` that {@link startAuthentication} has sent, until it succeeds. */
   #authentication: Promise<void> | undefined;
   #hasReceivedData = false;
+  #replyCount = 0;
+  /** The first reply, if it is an error and no other has followed. A full server sends one before it disconnects. */
+  #refusal: ReplyError | undefined;
   #closedBy: Error | undefined;
   #onClose: (error: Error) => void = () => {};
   #onPush: ((push: Push) => void) | undefined;
@@ -64,18 +69,13 @@ export class Connection {
     this.#endpoint = endpoint;
     this.#credentials = credentials;
     this.#socket = socket;
+    this.peer = socket.remoteAddress && `${socket.remoteAddress} ${socket.remotePort}`;
     const sink: Sink = { reply: (reply) => this.#handleReply(reply), push: (push) => this.#handlePush(push) };
     this.#decoder = new Decoder(sink);
     this.#signal = signal;
     signal.addEventListener('abort', this.#onAbort);
     if (signal.aborted) this.destroy();
     socket.on('data', this.#onData).on('close', this.#onSocketClose).on('error', this.#onSocketError);
-  }
-
-  /** The remote IP address and port. */
-  get peer(): string | undefined {
-    const { remoteAddress, remotePort } = this.#socket;
-    return remoteAddress && `${remoteAddress} ${remotePort}`;
   }
 
   get hasPassword(): boolean {
@@ -245,6 +245,11 @@ export class Connection {
         this.destroy(this.#error('TIMED_OUT', `did not reply to ${names} within ${commandTimeoutMs} ms`));
       });
       this.#pending.push({ expected, endsOnError, replies: [], cancelDeadline, resolve, reject });
+      if (!this.#hasReceivedData) {
+        // If the server has closed the connection, a second write would fail and discard the unread reply that says why.
+        this.#socket.cork();
+        nextTick(() => this.#socket.uncork());
+      }
       this.#socket.write(encodePipeline(commands));
     });
   }
@@ -275,6 +280,8 @@ export class Connection {
     if (tlsProblem) return this.#error('PROTOCOL_ERROR', tlsProblem, { cause });
     const hint = !tls && !hasReplied(this.#endpoint) ? `. If it expects TLS, set \`${kind}.tls\`` : '';
     const code = kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
+    const refusal = this.#refusal && new ReplyError(this.redact(this.#refusal));
+    if (refusal) return this.#error(code, `rejected the connection: ${refusal.message}`, { cause: refusal });
     return this.#error(code, `disconnected: ${reason}${hint}`, { cause });
   }
 
@@ -290,6 +297,7 @@ export class Connection {
 
   #handleReply(reply: Reply): void {
     if (this.#onPush && isMessage(reply)) return this.#handlePush({ kind: reply[0], items: reply.slice(1) });
+    this.#refusal = this.#replyCount++ === 0 && reply instanceof ReplyError ? reply : undefined;
     const first = this.#pending[0];
     if (first === undefined) throw new Error('a reply arrived with no command pending');
     first.replies.push(reply);

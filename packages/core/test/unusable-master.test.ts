@@ -1,0 +1,46 @@
+import { once } from 'node:events';
+import { expectWarnings } from '@switchmaster/test-support/warnings';
+import { eventually, startCluster, startFakeSentinel } from '@switchmaster/testing';
+import { connect } from 'node:net';
+import { expect, it, onTestFinished } from 'vitest';
+import { createFailoverStream } from '../src/index.ts';
+import { addressOnly, assertNoLeaks, fastResolver, startFakes } from './support.ts';
+
+assertNoLeaks();
+
+it.each([undefined, 'secret'])(
+  'a full master is reported with its reply (password: %s)',
+  async (password) => {
+    await using cluster = await startCluster({ replicas: 0, sentinels: 1, nodeConfig: { maxclients: '10' } });
+    const master = addressOnly(await cluster.master());
+    await using sentinel = await startFakeSentinel({ master });
+    const idle = Array.from({ length: 12 }, () => connect(master).on('error', () => {}));
+    onTestFinished(() => idle.forEach((socket) => socket.destroy()));
+    await Promise.any(idle.map((socket) => once(socket, 'data')));
+    await using resolver = fastResolver({ sentinels: [addressOnly(sentinel)], node: { password } });
+    await eventually(() =>
+      expect(resolver.diagnose()?.message).toMatch(
+        /rejected the connection: ERR max number of clients reached\./,
+      ),
+    );
+  },
+);
+
+it('a connected stream warns once in each outage in which its commands wait', async () => {
+  const noReply = /still waiting for "mymaster".* did not reply to .*raise `commandTimeoutMs`\.$/;
+  expectWarnings(noReply, noReply);
+  await using fakes = await startFakes();
+  await using resolver = fastResolver({ sentinels: fakes.addresses, commandTimeoutMs: 1000 });
+  await resolver.master();
+  const stream = createFailoverStream(resolver, { reconnect: true });
+  onTestFinished(() => void stream.destroy());
+  await once(stream.resume(), 'connect');
+  for (const count of [1, 2]) {
+    fakes.master.hang();
+    stream.write('GET key\r\n');
+    // oxlint-disable-next-line typescript/unbound-method -- A spy.
+    await eventually(() => expect(process.emitWarning).toHaveBeenCalledTimes(count));
+    fakes.master.resume();
+    await eventually(() => expect([resolver.diagnose(), stream.pending]).toEqual([undefined, 0]));
+  }
+});
