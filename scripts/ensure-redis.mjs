@@ -5,7 +5,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync } from 'node:fs';
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { renameSync, rmSync, writeFileSync, writeSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isExecutable, onPath } from './on-path.mjs';
@@ -15,6 +15,15 @@ export const CACHE = fileURLToPath(new URL('../node_modules/.cache/switchmaster/
 const UNPACKED = join(CACHE, 'redis/redis-server');
 const POLICY = '/usr/sbin/policy-rc.d';
 const MANUAL = 'put redis-server or valkey-server on PATH, or its path in REDIS_SERVER, and run this again';
+
+// Every script that needs a server imports this file, so each stops before it does anything else.
+if (process.platform === 'win32') {
+  writeSync(
+    2,
+    'This command needs a POSIX shell and signals, which Windows lacks. Clone the repository in WSL (`wsl --install`), and run it there.\n',
+  );
+  process.exit(1);
+}
 
 const log = (line) => process.stderr.write(`ensure-redis: ${line}\n`);
 

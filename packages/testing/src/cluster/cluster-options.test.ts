@@ -20,3 +20,7 @@ test("`addressing: 'hosts'` needs Linux", () => {
     "addressing: 'hosts' needs Linux, where all of 127.0.0.0/8 is local. This is darwin.",
   );
 });
+
+test('on Windows, the error names WSL', () => {
+  expect(() => resolveOptions({ server: 'x' }, 'win32')).toThrow('Run the tests in WSL.');
+});

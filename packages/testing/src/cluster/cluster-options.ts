@@ -77,6 +77,11 @@ export function resolveOptions(
   options: ClusterOptions,
   platform: NodeJS.Platform = process.platform,
 ): ResolvedOptions {
+  if (platform === 'win32') {
+    throw new Error(
+      'Test clusters need a POSIX shell and signals, which Windows lacks. Run the tests in WSL.',
+    );
+  }
   const { replicas = 2, sentinels = 3 } = options;
   const names = options.names ?? [options.name ?? 'mymaster'];
   if (options.addressing === 'hosts' && platform !== 'linux') {
