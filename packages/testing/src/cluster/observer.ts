@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterNode, ClusterSentinel, Member } from './member.ts';
 import type { RedisClient } from '../wire/redis-client.ts';
 import { type Reply, toList } from '../wire/resp.ts';
@@ -306,8 +307,4 @@ function roleOf(reply: Reply): ObservedRole {
 function now(): { atMs: number; wallMs: number } {
   const atMs = performance.now();
   return { atMs, wallMs: performance.timeOrigin + atMs };
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { StallMonitor } from '../stalls/stall-monitor.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ClusterNode } from '../cluster/member.ts';
@@ -158,10 +159,6 @@ async function injectFault(fault: DifferentialFault, cluster: Cluster, master: C
   if (fault === 'planned') await cluster.failover();
   if (fault === 'crash') await cluster.kill(master);
   if (fault === 'hang') await cluster.freeze(master);
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
 /** Starts the fault once every expected program has arrived. */

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { startCluster } from '../cluster/start-cluster.ts';
 import { findRegressions } from './regressions.ts';
 import { Probe } from './probe.ts';
@@ -48,8 +49,4 @@ export async function compareOptions<Options>(
   } finally {
     master?.close();
   }
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }
