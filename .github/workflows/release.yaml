@@ -48,4 +48,4 @@ jobs:
           publish: npx --yes pnpm@12.31.0 run release
         env:
           GITHUB_TOKEN: ${{ github.token }}
-          NPM_CONFIG_PROVENANCE: 'true'
+          PNPM_CONFIG_PROVENANCE: 'true'
