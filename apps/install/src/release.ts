@@ -79,7 +79,8 @@ async function publish(): Promise<void> {
   await inClone('pnpm run release', registry.environment);
   equal(await inClone("git status --porcelain -- '*.md'"), '');
   const view = await inClone('npm view @switchmaster/proxy --json 2>/dev/null', registry.environment);
-  const published = JSON.parse(view) as Record<string, unknown>;
+  // npm 12 prints an array, and earlier versions print an object.
+  const [published = {}] = [JSON.parse(view)].flat() as Record<string, unknown>[];
   deepEqual(published['peerDependencies'], { '@switchmaster/core': version });
   deepEqual(published['repository'], { ...repository, directory: 'packages/proxy' });
 }
