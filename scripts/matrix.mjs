@@ -42,7 +42,11 @@ const command = new Command('matrix')
   )
   .argument('[files...]', 'run only these test files')
   .option('--node <majors>', 'major versions of Node.js, such as 22,24', list)
-  .option('--server <servers>', `${servers.join(', ')}, valkey-9 (any 9.x), or paths`, list)
+  .option(
+    '--server <servers>',
+    `${servers.join(', ')}, redis-8 or valkey-9 (any minor version), or paths`,
+    list,
+  )
   .option('--runtime <runtimes>', `${runtimes.join(', ')}, or paths`, list)
   .option('--failovers', 'run only the failover tests, on each pair of --node and --server')
   .configureHelp({ helpWidth: 80 })

@@ -1,8 +1,9 @@
-// Provides other versions of Node.js, and Bun and Deno, from their npm packages. Each is cached in node_modules/.cache.
+// Provides other versions of Node.js, and Bun and Deno. Each is cached in node_modules/.cache.
 
 import { chmodSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { CACHE, run } from '../ensure-redis.mjs';
+import { condaProgram, hasConda } from './conda.mjs';
 
 const { platform, arch } = process;
 
@@ -22,9 +23,10 @@ const RUNTIMES = {
 
 export const runtimes = Object.keys(RUNTIMES);
 
-/** Returns the path of a major version of Node.js: the running one if it matches, otherwise the newest from npm. */
+/** Returns the path of a major version of Node.js: the running one if it matches, else from conda-forge, else from npm. */
 export function findNode(major) {
   if (process.versions.node.startsWith(`${major}.`)) return process.execPath;
+  if (hasConda()) return condaProgram(`nodejs=${major}`, 'node');
   return install(`node-${major}`, { name: `node-${platform}-${arch}`, version: major, file: 'bin/node' });
 }
 

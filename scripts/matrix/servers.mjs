@@ -1,10 +1,7 @@
 // Provides other versions of Redis and Valkey: from Debian, or else from conda-forge. Each is cached in
 // node_modules/.cache.
 
-import { existsSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { CACHE, run } from '../ensure-redis.mjs';
-import { onPath } from '../on-path.mjs';
+import { condaProgram, hasConda } from './conda.mjs';
 import { debianServer, debianServers, mirror } from './debian.mjs';
 
 const condaServers = ['redis-6.2', 'redis-7.2', 'redis-7.4', 'redis-8.8', 'valkey-9.0'];
@@ -13,7 +10,7 @@ const sources = [
   {
     names: condaServers,
     get: condaServer,
-    has: () => onPath('micromamba'),
+    has: hasConda,
     needs: 'micromamba on PATH (https://mamba.readthedocs.io)',
   },
 ];
@@ -31,7 +28,8 @@ export function availableServers() {
 
 /** Returns the path of a server, downloading it if necessary. */
 export function findServer(name) {
-  if (name === 'valkey-9') return findServer(onPath('micromamba') ? 'valkey-9.0' : 'valkey-9.1');
+  if (name === 'redis-8') return findServer(hasConda() ? 'redis-8.8' : 'redis-8.0');
+  if (name === 'valkey-9') return findServer(hasConda() ? 'valkey-9.0' : 'valkey-9.1');
   const source = sources.find(({ names }) => names.includes(name));
   if (!source) throw new Error(`Unknown server ${name}. Use one of ${servers.join(', ')}, or a path.`);
   if (!source.has())
@@ -41,11 +39,5 @@ export function findServer(name) {
 
 function condaServer(name) {
   const [kind, version] = name.split('-');
-  const folder = join(CACHE, name);
-  const program = join(folder, 'bin', `${kind}-server`);
-  if (existsSync(program)) return program;
-  rmSync(folder, { recursive: true, force: true });
-  const channel = ['--override-channels', '-c', 'conda-forge'];
-  run('micromamba', ['create', '-q', '-y', '-p', folder, ...channel, `${kind}-server=${version}`]);
-  return program;
+  return condaProgram(`${kind}-server=${version}`, `${kind}-server`);
 }
