@@ -1,5 +1,7 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import type { Socket } from 'node:net';
 import { eventually } from '@switchmaster/testing';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import {
   addressOf,
   leastLag,
@@ -76,6 +78,10 @@ it('does not return a connection that closed while another replica was probed', 
   if (!preferred || !slow) throw new Error('there are two replicas');
   preferred.zone = 'a';
   slow.hang();
+  const sockets: Socket[] = [];
+  const collect = (message: unknown): void => void sockets.push((message as { socket: Socket }).socket);
+  subscribe('net.client.socket', collect);
+  onTestFinished(() => void unsubscribe('net.client.socket', collect));
   await using resolver = fastResolver({
     sentinels: fakes.addresses,
     prefer: sameZone('a'),
@@ -83,7 +89,10 @@ it('does not return a connection that closed while another replica was probed', 
   });
   const connecting = resolver.connect({ role: 'replica', ...within(20_000) });
   await eventually(() => expect(JSON.stringify(preferred.received)).toMatch(/role.*hello/i));
+  const probes = sockets.filter(({ remotePort }) => remotePort === preferred.port);
   await preferred.close();
+  // The client can skip the connection only after it has seen it close.
+  await eventually(() => probes.length > 0 && probes.every(({ destroyed }) => destroyed));
   await slow.close();
   const socket = await connecting;
   expect([socket.destroyed, addressOf(socket)]).toEqual([false, addressOnly(fakes.master)]);
