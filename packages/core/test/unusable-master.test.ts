@@ -20,7 +20,7 @@ it.each([undefined, 'secret'])(
     await using resolver = fastResolver({ sentinels: [addressOnly(sentinel)], node: { password } });
     await eventually(() =>
       expect(resolver.diagnose()?.message).toMatch(
-        /rejected the connection: ERR max number of clients reached\./,
+        /rejected the connection: ERR max number of clients reached\.$/,
       ),
     );
   },

@@ -6,6 +6,7 @@ import {
   toSentence,
   type SwitchmasterErrorCode,
 } from '../../errors.ts';
+import { reachedServerErrors } from '../../wire/reached.ts';
 import { isPending, reportedMasters } from '../state/consensus.ts';
 import { fewReplicasMs } from '../holds/expected-replicas.ts';
 import { isReplicaOverdue } from '../holds/few-replicas.ts';
@@ -110,9 +111,9 @@ export function explain(
   if (topology.settings.standalone) return asSwitchmasterError(error, 'MASTER_UNREACHABLE');
   const cause = asSwitchmasterError(error, 'MASTER_UNREACHABLE');
   if (configErrorCodes.has(cause.code)) return cause;
-  // If the master was reachable before, its address is not the problem.
+  // If the node has been reached, its address is not the problem.
   const hint =
-    topology.master && sameAddress(topology.master, address)
+    reachedServerErrors.has(error) || (topology.master && sameAddress(topology.master, address))
       ? ''
       : ' If it has a different address from here (containers, NAT), set `mapAddress`.';
   const message = `${describeMaster(name, address)}, but it is unavailable. ${toSentence(cause.message)}${hint}`;
