@@ -38,6 +38,9 @@ async function startWith(library: Library): Promise<() => Promise<void>> {
   };
   const imports = [SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, ...options })];
   const { app } = await start([moduleOf({ imports, providers: [hook] })]);
+  const client = app.get<{ duplicate?(): object }>(getRedisToken());
+  const duplicate = library.name === 'ioredis' ? client.duplicate?.() : undefined;
+  if (duplicate) library.driver().onError(duplicate, () => {});
   return async () => {
     const resolver = app.get<Resolver>(getResolverToken());
     await eventually(() => !resolver.topology.verified, { timeoutMs: 20_000 });
@@ -45,6 +48,7 @@ async function startWith(library: Library): Promise<() => Promise<void>> {
     app.useLogger(logger);
     if (writes) void library.increment(app.get(getRedisToken()), 'key');
     void unsubscribe(app.get(getRedisToken()));
+    if (duplicate) void unsubscribe(duplicate);
     await app.close();
     const wasLogged = logger.all.some((line) => line.includes('A command failed during shutdown'));
     print(`${library.name}: closed, and logged ${wasLogged}`);
