@@ -38,11 +38,10 @@ export function preloadSettings(): PreloadSettings {
 }
 
 function loadEarly(names: readonly string[]): void {
-  const { createRequire } = process.getBuiltinModule('node:module');
   for (const from of [process.argv[1] ?? '', `${process.cwd()}/`])
     for (const name of names)
       try {
-        createRequire(from)(name);
+        process.getBuiltinModule('node:module').createRequire(from)(name);
       } catch {
         // The application may not depend on this package. If it does, its own import reports the error.
       }

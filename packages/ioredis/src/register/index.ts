@@ -34,6 +34,10 @@ export function register(Redis: object): void {
 }
 
 if (isEnabled) {
+  // Each of these flags may add an ESM loader.
+  const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
+  if (process.versions['pnp'] || /--(import|(experimental-)?loader)\b/.test(flags))
+    loadEarly(['ioredis', 'iovalkey']);
   patchLoaded();
   logRestrictions(log);
   // With `internals`, the hook sees the module with the class however the library is loaded.
@@ -43,10 +47,6 @@ if (isEnabled) {
     if (Class) patchClass(Class, libraryIn(folder), log);
     return exports;
   });
-  // Each of these flags may add an ESM loader.
-  const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
-  if (process.versions['pnp'] || /--(import|(experimental-)?loader)\b/.test(flags))
-    loadEarly(['ioredis', 'iovalkey']);
   warnIfMissed('ioredis', patchLoaded);
 }
 

@@ -40,6 +40,8 @@ export function register(redis: object): void {
 if (isEnabled) {
   if (Number.parseInt(process.versions.node, 10) < 20)
     throw new Error(`@switchmaster/node-redis needs Node.js 20.19 or later, but this is ${process.version}.`);
+  // Not for other loaders, because tracers must see the files of node-redis being loaded, and may start later.
+  if (process.versions['pnp']) loadEarly(['redis', '@redis/client']);
   patchLoaded();
   logRestrictions(log);
   // oxlint-disable-next-line no-new
@@ -47,8 +49,6 @@ if (isEnabled) {
     if (folder) onLoad(exports, file, folder);
     return exports;
   });
-  // Not for other loaders, because tracers must see the files of node-redis being loaded, and may start later.
-  if (process.versions['pnp']) loadEarly(['redis', '@redis/client']);
   warnIfMissed('redis', patchLoaded);
 }
 
