@@ -41,6 +41,8 @@ interface WaitingCall {
 
 const defaultRequestTimeoutMs = 250;
 const closeGraceMs = 50;
+/** Outlasts the hold of a planned failover, so that a short `masterTimeoutMs` fails no command that has been sent. */
+const minHeldReplyMs = 3000;
 
 /**
  * Forwards calls to GLIDE in order. Calls are queued here while there is no master or `inflightRequestsLimit` is
@@ -57,6 +59,8 @@ export class Calls {
   readonly #requestTimeouts: Timeouts;
   /** Set if reads go to a replica. They then bypass the queue, so this limits their time without a master. */
   readonly #readTimeouts: Timeouts | undefined;
+  /** Limits how long a reply waits for the outcome of a failover, during which `requestTimeout` is paused. */
+  readonly #heldTimeouts: Timeouts;
   readonly #breaker: CircuitBreaker | undefined;
   readonly #maxInFlight: number;
   /** The calls that GLIDE has taken, and that have neither a reply nor timed out. */
@@ -78,9 +82,9 @@ export class Calls {
       Infinity,
     );
     this.#breaker = options.clientCircuitBreaker && new CircuitBreaker(options.clientCircuitBreaker);
-    this.#readTimeouts = readReplicas
-      ? new Timeouts(masterTimeoutMs, () => !this.connection.isHeld)
-      : undefined;
+    const hasMaster = (): boolean => !this.connection.isHeld;
+    this.#readTimeouts = readReplicas ? new Timeouts(masterTimeoutMs, hasMaster) : undefined;
+    this.#heldTimeouts = new Timeouts(Math.max(masterTimeoutMs, minHeldReplyMs), hasMaster);
     this.#masterTimeouts = new Timeouts(masterTimeoutMs, () => this.#readyClient !== undefined);
     // For durable writes, add the timeout of WAIT to the request timeout.
     const timeoutMs = (options.requestTimeout || defaultRequestTimeoutMs) + (durable?.timeoutMs ?? 0);
@@ -153,13 +157,14 @@ export class Calls {
       if (!isInFlight) return;
       isInFlight = false;
       this.#inFlight--;
-      readTimeout?.remove();
+      heldTimeout?.remove();
       timeout?.remove();
       this.#startWaiting();
     };
     const expire = (): void => (reject(timeoutError(diagnose(this.connection.resolver))), release());
-    const readTimeout = kind === 'read' ? this.#readTimeouts?.add(expire) : undefined;
     const timeout = kind === 'command' || kind === 'read' ? this.#requestTimeouts.add(expire) : undefined;
+    const heldTimeout =
+      timeout && ((kind === 'read' && this.#readTimeouts) || this.#heldTimeouts).add(expire);
     const finish = (): void => (this.#countUnanswered(call, -1), release());
     this.#inFlight++;
     this.#countUnanswered(call, 1);
