@@ -1,8 +1,8 @@
 # A master, two replicas and three sentinels, for development only: there are no passwords.
 #
 #   docker compose -f docs/compose.yaml up
-#   redis-cli -p 26379 SENTINEL FAILOVER mymaster    # a planned failover
 #   docker compose -f docs/compose.yaml kill redis-1 # a crash
+#   redis-cli -p 26379 SENTINEL FAILOVER mymaster    # a planned failover
 #
 # All servers share one network namespace. The addresses that they announce (127.0.0.1) therefore work both among
 # them and on the host. A test runs the server commands of this file, but not under Docker.
