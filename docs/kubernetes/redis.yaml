@@ -75,10 +75,16 @@ data:
     sentinel failover-timeout mymaster 30000
     END
     exec redis-server /data/sentinel.conf --sentinel
-  # Succeeds if the node has loaded its data, and is the master or has synchronized with it.
+  # Succeeds if the node has loaded its data, and is the master or a synchronized replica that the other pods can reach.
   synchronized.sh: |
-    info=$(redis-cli -p 6379 INFO)
-    echo "$info" | grep -q '^loading:0' && echo "$info" | grep -qE '^(role:master|master_link_status:up)'
+    # The other pods use this pod's old address until their DNS cache expires, and then need up to 15 s to reconnect.
+    # This allows for a cache of 30 s. The master does not wait, so that the sentinel Service has an endpoint after a full stop.
+    min_uptime=60
+    info=$(redis-cli -p 6379 INFO | tr -d '\r')
+    field() { echo "$info" | sed -n "s/^$1://p"; }
+    [ "$(field loading)" = 0 ] || exit 1
+    [ "$(field role)" = master ] && exit 0
+    [ "$(field master_link_status)" = up ] && [ "$(field uptime_in_seconds)" -ge $min_uptime ]
   # The preStop hook of both containers. It fails over if this pod is the master, and waits for the end. The sentinel of
   # another pod leads, which keeps the pause short. This pod's sentinel is the fallback.
   stop.sh: |
@@ -170,7 +176,7 @@ spec:
           ports: [{ containerPort: 6379 }]
           lifecycle:
             preStop: { exec: { command: [sh, /start/stop.sh] } }
-          # Holds a rolling update or a drain until this node has the data. A readiness probe would also fail on both
+          # Holds a rolling update or a drain until this node can take over. A readiness probe would also fail on both
           # replicas when the master crashes, and leave the sentinel Service without endpoints.
           startupProbe:
             exec: { command: [sh, /start/synchronized.sh] }

@@ -69,8 +69,8 @@ it.runIf(isLinux)(
     await using cluster = await startCluster({ replicas: 1, sentinels: 1 });
     const [master, replica] = [at(cluster.nodes, 0), at(cluster.nodes, 1)];
     const sentinel = at(cluster.sentinelHandles, 0);
-    const probe = (node: Address): Promise<string> =>
-      sh(inPod(script('synchronized'), cluster.name, node, sentinel));
+    const withoutWait = script('synchronized').replace(/min_uptime=\d+/, 'min_uptime=0');
+    const probe = (node: Address): Promise<string> => sh(inPod(withoutWait, cluster.name, node, sentinel));
     await master.command('CONFIG', 'SET', 'repl-diskless-sync', 'yes');
     await master.command('CONFIG', 'SET', 'repl-diskless-sync-delay', 600);
     // The replica gets a new replication ID, and so needs a full synchronization.
@@ -96,12 +96,17 @@ it.runIf(isLinux).each([
   expect(await sh(`${fakes}\n${hook}`)).toHaveLength(retries);
 });
 
-it.runIf(isLinux)('a master that is still loading its data is not ready', async () => {
-  const probe = script('synchronized').replace(
-    'redis-cli -p 6379 INFO',
-    String.raw`printf 'loading:1\r\nasync_loading:0\r\nrole:master\r\n'`,
-  );
-  await expect(sh(probe)).rejects.toMatchObject({ code: 1 });
+// Other pods can have a replaced pod's old address for 45 s: 30 s in a DNS cache, and 15 s until a sentinel reconnects.
+it.runIf(isLinux).each([
+  { role: 'master', loading: 1, uptime: 900, isReady: false },
+  { role: 'master', loading: 0, uptime: 0, isReady: true },
+  { role: 'slave', loading: 0, uptime: 45, isReady: false },
+  { role: 'slave', loading: 0, uptime: 60, isReady: true },
+])('a $role with loading:$loading is ready after $uptime s: $isReady', async (row) => {
+  const link = row.role === 'slave' ? 'master_link_status:up' : '';
+  const info = `uptime_in_seconds:${row.uptime} loading:${row.loading} async_loading:0 role:${row.role} ${link}`;
+  const probe = script('synchronized').replace('redis-cli -p 6379 INFO', String.raw`printf '%s\r\n' ${info}`);
+  expect(await sh(`(${probe}); echo $?`)).toBe(row.isReady ? '0\n' : '1\n');
 });
 
 // Each view is the config epoch and the master of one running sentinel.

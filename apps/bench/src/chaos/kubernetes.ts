@@ -14,6 +14,8 @@ interface Scenario<Pods extends StatefulSet> {
   readonly run: (set: Pods, network: PodNetwork) => Promise<void>;
   /** Whether the master is replaced gracefully, so that no write of a switchmaster client may be lost or fail. */
   readonly isPlanned: boolean;
+  /** How far the DNS of the manifest's pods and of the application is behind. Default: only the application's is. */
+  readonly dnsCacheMs?: number;
 }
 
 /** How far the application's DNS is behind. This is the default TTL of CoreDNS' Kubernetes plugin. */
@@ -50,7 +52,9 @@ const chartScenarios: Readonly<Record<string, Scenario<RedisStatefulSet>>> = {
 const manifestScenarios: Readonly<Record<string, Scenario<ManifestSet>>> = {
   'manifest-hook': { isPlanned: true, run: manifest.drain },
   'aborted-failover': { isPlanned: true, run: manifest.drainWithAbortedFailover },
-  'manifest-update': { isPlanned: true, run: manifest.rollingUpdate },
+  'manifest-update': { isPlanned: true, run: manifest.updateWithSlowSync },
+  'cached-dns-update': { isPlanned: true, dnsCacheMs: 30_000, run: manifest.rollingUpdate },
+  'cached-dns-second-update': { isPlanned: true, dnsCacheMs: 30_000, run: manifest.updateAfterFailover },
   'manifest-cold-start': { isPlanned: false, run: manifest.crashAndColdStart },
   'manifest-late-master': { isPlanned: false, run: manifest.coldStartWithLateMaster },
   'manifest-empty-master': { isPlanned: false, run: manifest.coldStartWithEmptyMaster },
@@ -83,7 +87,11 @@ for (const name of options.scenario) {
   process.stderr.write(`Running ${name}…\n`);
   const [ofChart, ofManifest] = [chartScenarios[name], manifestScenarios[name]];
   if (ofChart) record(ofChart, await runScenario(name, ofChart, RedisStatefulSet.start(network, name)));
-  if (ofManifest) record(ofManifest, await runScenario(name, ofManifest, ManifestSet.start(network)));
+  if (ofManifest)
+    record(
+      ofManifest,
+      await runScenario(name, ofManifest, ManifestSet.start(network, ofManifest.dnsCacheMs)),
+    );
 }
 process.stdout.write(formatTable());
 network[Symbol.dispose]();
@@ -99,11 +107,11 @@ function record(scenario: { isPlanned: boolean }, results: readonly ClientStats[
 
 async function runScenario<Pods extends StatefulSet>(
   name: string,
-  { run }: Scenario<Pods>,
+  { run, dnsCacheMs = dnsLagMs }: Scenario<Pods>,
   starting: Promise<Pods>,
 ): Promise<ClientStats[]> {
   await using set = await starting;
-  const app = await network.createPod(`${name}-app`, { dnsLagMs });
+  const app = await network.createPod(`${name}-app`, { dnsLagMs: dnsCacheMs });
   const deployment = { name: set.name, sentinels: [set.service], address: await set.master() };
   // One process per client, so that one client cannot stall another.
   const processes = Object.entries(clients).map(([label, spec]) => ({

@@ -28,14 +28,28 @@ export async function drainWithAbortedFailover(set: ManifestSet): Promise<void> 
   await Promise.all([drain(set), allowNextFailover()]);
 }
 
-/** Replaces each pod as soon as the previous one is ready, while a full synchronization takes 15 s. */
+/** Replaces each pod as soon as the previous one is ready. */
 export async function rollingUpdate(set: ManifestSet): Promise<void> {
-  await set.send(0, 'redis', 'CONFIG SET repl-diskless-sync-delay 15');
   for (const n of ordinals.toReversed()) {
     await set.stopPod(n, 'terminate');
     await set.startPod(n);
     assert.match(await set.send(n, 'redis', 'ROLE'), /connected/);
   }
+}
+
+/** A rolling update in which a full synchronization takes 15 s. */
+export async function updateWithSlowSync(set: ManifestSet): Promise<void> {
+  await set.send(0, 'redis', 'CONFIG SET repl-diskless-sync-delay 15');
+  await rollingUpdate(set);
+}
+
+/** A rolling update that begins with redis-1 as the master, where an earlier update can leave it. It fails over twice. */
+export async function updateAfterFailover(set: ManifestSet): Promise<void> {
+  await set.send(2, 'redis', 'CONFIG SET replica-priority 200');
+  await set.waitFor(1, 'sentinel', 'SENTINEL REPLICAS mymaster', /slave-priority,200/);
+  await set.exec(0, 'redis', 'sh ../stop.sh');
+  await set.waitFor(1, 'redis', 'INFO replication', /(state=online.*){2}/);
+  await rollingUpdate(set);
 }
 
 /** The master crashes, and redis-2 takes over. Then all pods stop and start, with redis-0's sentinel out of date. */

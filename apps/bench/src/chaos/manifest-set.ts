@@ -15,28 +15,32 @@ const ports = { redis: 6379, sentinel: 26_379 };
 const containers = ['redis', 'sentinel'] as const;
 type Container = (typeof containers)[number];
 export const ordinals: readonly number[] = [0, 1, 2];
-const wait = { timeoutMs: 90_000, intervalMs: 500 };
+const wait = { timeoutMs: 150_000, intervalMs: 500 };
 
 /** Runs the scripts, probes and hooks of docs/kubernetes/redis.yaml in simulated pods, as Kubernetes would. */
 export class ManifestSet implements AsyncDisposable {
   readonly name: string = 'mymaster';
   readonly service: Address;
   readonly #network: PodNetwork;
+  readonly #dnsLagMs: number;
   readonly #folder: string;
   readonly #pods = new Map<number, Pod>();
   readonly #ready = new Set<Pod>();
 
-  private constructor(network: PodNetwork) {
+  private constructor(network: PodNetwork, dnsLagMs: number) {
     this.#network = network;
+    this.#dnsLagMs = dnsLagMs;
     this.#folder = mkdtempSync(join(network.folder, 'manifest-'));
     this.service = { host: network.createService('sentinel', () => [...this.#ready]), port: ports.sentinel };
-    for (const [, name = '', text = ''] of manifest.matchAll(/(\w+\.sh): \|\n((?: {4}.*\n)+)/g))
+    // Without a DNS cache, the probe's wait for it would only hide whether it also waits for the synchronization.
+    const scripts = dnsLagMs > 0 ? manifest : manifest.replace(/min_uptime=\d+/, 'min_uptime=0');
+    for (const [, name = '', text = ''] of scripts.matchAll(/(\w+\.sh): \|\n((?: {4}.*\n)+)/g))
       writeFileSync(join(this.#folder, name), text.replaceAll(/^ {4}/gm, ''));
   }
 
-  /** Resolves when a failover would work. */
-  static async start(network: PodNetwork): Promise<ManifestSet> {
-    const set = new ManifestSet(network);
+  /** Resolves when a failover would work. The DNS of every pod is `dnsLagMs` behind. */
+  static async start(network: PodNetwork, dnsLagMs = 0): Promise<ManifestSet> {
+    const set = new ManifestSet(network, dnsLagMs);
     await set.startAll();
     for (const n of ordinals) {
       await set.waitFor(n, 'sentinel', 'SENTINEL CKQUORUM mymaster', /OK 3/);
@@ -53,7 +57,7 @@ export class ManifestSet implements AsyncDisposable {
 
   /** Resolves when the pod is ready. */
   async startPod(n: number): Promise<void> {
-    const pod = await this.#network.createPod(`redis-${n}.redis`);
+    const pod = await this.#network.createPod(`redis-${n}.redis`, { dnsLagMs: this.#dnsLagMs });
     this.#pods.set(n, pod);
     for (const container of containers) pod.run(...this.#enter(n, container), 'sh', `../${container}.sh`);
     for (const kind of ['startup', 'readiness'] as const) await eventually(() => this.probe(n, kind), wait);
