@@ -13,6 +13,8 @@ import { isExecutable, onPath } from './on-path.mjs';
 const SERVERS = ['redis-server', 'valkey-server'];
 export const CACHE = fileURLToPath(new URL('../node_modules/.cache/switchmaster/', import.meta.url));
 const UNPACKED = join(CACHE, 'redis/redis-server');
+/** A shell line that sets `here` to the folder of its script, whatever `PATH` is. */
+export const FIND_FOLDER = 'here=$(command -p readlink -f "$0"); here=${here%/*}';
 const POLICY = '/usr/sbin/policy-rc.d';
 const MANUAL = 'put redis-server or valkey-server on PATH, or its path in REDIS_SERVER, and run this again';
 
@@ -122,7 +124,7 @@ function unpackWithApt() {
     for (const file of [...packages, 'apt']) rmSync(join(work, file), { recursive: true, force: true });
 
     const libraries = [...libraryFolders(join(work, 'root'))].map((path) => path.slice(work.length + 1));
-    const script = ['#!/bin/sh', 'here=$(dirname "$(readlink -f "$0")")'];
+    const script = ['#!/bin/sh', FIND_FOLDER];
     if (libraries.length > 0) {
       const path = libraries.map((folder) => `$here/${folder}`).join(':');
       script.push(`export LD_LIBRARY_PATH="${path}\${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"`);

@@ -3,7 +3,7 @@
 
 import { chmodSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { CACHE, libraryFolders, privateLists, run } from '../ensure-redis.mjs';
+import { CACHE, FIND_FOLDER, libraryFolders, privateLists, run } from '../ensure-redis.mjs';
 import { onPath } from '../on-path.mjs';
 
 /** Keyed by the name that `--server` accepts. */
@@ -82,7 +82,7 @@ function startScript({ name }, folder, root) {
   if (!loader) throw new Error(`${name}: the downloaded packages contain no dynamic loader`);
   return [
     '#!/bin/sh',
-    'here=$(dirname "$(readlink -f "$0")")',
+    FIND_FOLDER,
     `exec "$here/${relative(folder, loader)}" --library-path "${paths.join(':')}" "$here/root/usr/bin/${name}" "$@"`,
     '',
   ].join('\n');
