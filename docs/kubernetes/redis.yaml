@@ -51,6 +51,9 @@ data:
       fi
       sleep 1
     done
+    # Other pods may know an earlier pod of this name, even if the volume is new. See synchronized.sh.
+    is_known() { timeout 2 redis-cli -h "$master" -p 26379 --raw SENTINEL REPLICAS mymaster 2>/dev/null | grep -qxF "$me"; }
+    if [ -e /data/started ] || is_known; then touch /data/restarted; fi
     touch /data/started
     # The role comes from the sentinels and the settings from this script, so each start discards what CONFIG REWRITE saved.
     : > /data/redis.conf
@@ -77,14 +80,15 @@ data:
     exec redis-server /data/sentinel.conf --sentinel
   # Succeeds if the node has loaded its data, and is the master or a synchronized replica that the other pods can reach.
   synchronized.sh: |
-    # The other pods use this pod's old address until their DNS cache expires, and then need up to 15 s to reconnect.
+    # The other pods use a replaced pod's old address until their DNS cache expires, and then need up to 15 s to reconnect.
     # This allows for a cache of 30 s. The master does not wait, so that the sentinel Service has an endpoint after a full stop.
     min_uptime=60
     info=$(redis-cli -p 6379 INFO | tr -d '\r')
     field() { echo "$info" | sed -n "s/^$1://p"; }
     [ "$(field loading)" = 0 ] || exit 1
     [ "$(field role)" = master ] && exit 0
-    [ "$(field master_link_status)" = up ] && [ "$(field uptime_in_seconds)" -ge $min_uptime ]
+    [ "$(field master_link_status)" = up ] || exit 1
+    [ ! -e /data/restarted ] || [ "$(field uptime_in_seconds)" -ge $min_uptime ]
   # The preStop hook of both containers. It fails over if this pod is the master, and waits for the end. The sentinel of
   # another pod leads, which keeps the pause short. This pod's sentinel is the fallback.
   stop.sh: |

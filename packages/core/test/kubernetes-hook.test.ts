@@ -69,8 +69,8 @@ it.runIf(isLinux)(
     await using cluster = await startCluster({ replicas: 1, sentinels: 1 });
     const [master, replica] = [at(cluster.nodes, 0), at(cluster.nodes, 1)];
     const sentinel = at(cluster.sentinelHandles, 0);
-    const withoutWait = script('synchronized').replace(/min_uptime=\d+/, 'min_uptime=0');
-    const probe = (node: Address): Promise<string> => sh(inPod(withoutWait, cluster.name, node, sentinel));
+    const probe = (node: Address): Promise<string> =>
+      sh(inPod(script('synchronized'), cluster.name, node, sentinel));
     await master.command('CONFIG', 'SET', 'repl-diskless-sync', 'yes');
     await master.command('CONFIG', 'SET', 'repl-diskless-sync-delay', 600);
     // The replica gets a new replication ID, and so needs a full synchronization.
@@ -99,15 +99,32 @@ it.runIf(isLinux).each([
 // Other pods can have a replaced pod's old address for 45 s: 30 s in a DNS cache, and 15 s until a sentinel reconnects.
 it.runIf(isLinux).each([
   { role: 'master', loading: 1, uptime: 900, isReady: false },
-  { role: 'master', loading: 0, uptime: 0, isReady: true },
-  { role: 'slave', loading: 0, uptime: 45, isReady: false },
-  { role: 'slave', loading: 0, uptime: 60, isReady: true },
-])('a $role with loading:$loading is ready after $uptime s: $isReady', async (row) => {
-  const link = row.role === 'slave' ? 'master_link_status:up' : '';
-  const info = `uptime_in_seconds:${row.uptime} loading:${row.loading} async_loading:0 role:${row.role} ${link}`;
-  const probe = script('synchronized').replace('redis-cli -p 6379 INFO', String.raw`printf '%s\r\n' ${info}`);
-  expect(await sh(`(${probe}); echo $?`)).toBe(row.isReady ? '0\n' : '1\n');
-});
+  { role: 'master', uptime: 0, isReady: true },
+  { role: 'slave', uptime: 45, isReady: false },
+  { role: 'slave', uptime: 60, isReady: true },
+  { role: 'slave', volume: 'new', uptime: 45, isReady: false },
+  { role: 'slave', isKnown: false, uptime: 45, isReady: false },
+  { role: 'slave', volume: 'new', isKnown: false, uptime: 0, isReady: true },
+])(
+  'the startup probe: %j',
+  async ({ role, loading = 0, volume = 'used', isKnown = true, uptime, isReady }) => {
+    const folder = await mkdtemp(join(tmpdir(), 'switchmaster-volume-'));
+    onTestFinished(() => rm(folder, { recursive: true }));
+    const info = `uptime_in_seconds:${uptime} loading:${loading} async_loading:0 role:${role} master_link_status:up`;
+    const fakes = `
+    cd '${folder}' && touch ${volume === 'used' ? 'started' : 'lost+found'} || exit
+    hostname() { echo redis-0; }
+    sh() { echo redis-1.redis; }
+    timeout() { case $* in *PING) echo PONG ;; *REPLICAS*) echo redis-${isKnown ? 0 : 2}.redis ;; esac; }`;
+    const start = script('redis').replace('exec ', ': ');
+    const probe = script('synchronized').replace(
+      'redis-cli -p 6379 INFO',
+      String.raw`printf '%s\r\n' ${info}`,
+    );
+    const scripts = `${start}\n(${probe})`.replaceAll('/data', '.');
+    expect(await sh(`${fakes}\n${scripts}; echo $?`)).toBe(isReady ? '0\n' : '1\n');
+  },
+);
 
 // Each view is the config epoch and the master of one running sentinel.
 it.runIf(isLinux).each([
