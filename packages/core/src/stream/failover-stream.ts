@@ -71,7 +71,7 @@ class EngineStream extends SocketLike implements FailoverStream {
     this.#cancelWarning = isSilent ? warnIfNotConnected(resolver) : undefined;
     // A library's own timeouts do not say why a command has waited.
     if ((isSilent || options.clientTimeoutsMs) && options.role !== 'replica')
-      this.#stopWatching = watchMaster(resolver, (reason) => this.#reportWait(reason));
+      this.#stopWatching = this.#watchMaster(resolver);
   }
 
   get isHeld(): boolean {
@@ -278,10 +278,12 @@ class EngineStream extends SocketLike implements FailoverStream {
   }
 
   /** An open connection has no failed attempt to report. An adapter can turn `unavailable` into its library's error. */
-  #reportWait(reason: Error): void {
-    if (this.#wasHeld === undefined || !this.writable) return;
-    const isUnreported = this.isHeld ? !this.emit('unavailable', reason) : this.pending > 0;
-    if (isUnreported) warnOfWait(this.#driver.resolver);
+  #watchMaster(resolver: Resolver): () => void {
+    const isWaiting = (): boolean =>
+      this.#wasHeld !== undefined && this.writable && (this.isHeld || this.pending > 0);
+    return watchMaster(resolver, isWaiting, (reason) => {
+      if (!this.isHeld || !this.emit('unavailable', reason)) warnOfWait(resolver);
+    });
   }
 
   #emitStateChanges(): void {

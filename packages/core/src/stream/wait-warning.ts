@@ -1,10 +1,10 @@
 import { after, every } from '../clock.ts';
-import type { SwitchmasterError } from '../errors.ts';
 import { diagnose } from '../resolver/diagnose.ts';
 import type { Resolver } from '../resolver/types.ts';
 
 /** A wait that nothing else reports is reported after this time. */
 const reportAfterMs = 3000;
+const checkIntervalMs = 500;
 
 const warnedAbout = new WeakSet<Resolver>();
 
@@ -24,19 +24,29 @@ export function warnIfNotConnected(resolver: Resolver): () => void {
   return after(reportAfterMs, () => warnOfWait(resolver, ' Set `masterTimeoutMs` to limit the wait.'));
 }
 
-/** Calls `report` repeatedly while the master stays unusable, unless a hold is the only reason. Returns its undo. */
-export function watchMaster(resolver: Resolver, report: (reason: SwitchmasterError) => void): () => void {
+/**
+ * Calls `report` repeatedly while a stream keeps waiting and the master stays unusable, unless a hold is the only reason.
+ * Returns a function that ends this.
+ */
+export function watchMaster(
+  resolver: Resolver,
+  isWaiting: () => boolean,
+  report: (reason: Error) => void,
+): () => void {
   let stopChecking: (() => void) | undefined;
+  let waitedMs = 0;
   const check = (): void => {
-    const reason = diagnose(resolver);
+    waitedMs = isWaiting() ? waitedMs + checkIntervalMs : 0;
+    const reason = waitedMs > 0 && waitedMs % reportAfterMs === 0 && diagnose(resolver);
     if (reason && (reason.code !== 'TIMED_OUT' || resolver.topology.phase !== 'holding')) report(reason);
   };
   const unsubscribe = resolver.on('topology', ({ phase, verified }) => {
     if (phase === 'holding' || (!verified && phase !== 'closed'))
-      stopChecking ??= every(reportAfterMs, check);
+      stopChecking ??= every(checkIntervalMs, check);
     else {
       stopChecking?.();
       stopChecking = undefined;
+      waitedMs = 0;
       warnedAbout.delete(resolver);
     }
   });
