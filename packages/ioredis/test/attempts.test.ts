@@ -113,6 +113,21 @@ describe.each(libraries)('%s: a rejected password is a ReplyError of the library
   });
 });
 
+test('an unusable new master is reported while the old connection is still open', async () => {
+  await using master = await startFakeNode();
+  await using next = await startFakeNode();
+  await using sentinel = await startFakeSentinel({ master });
+  const sentinels = [{ host: sentinel.host, port: sentinel.port }];
+  const redis = track(createRedis({ name: 'mymaster', sentinels }));
+  await redis.ping();
+  next.hang();
+  sentinel.switchMaster(next);
+  await eventually(() => expect(String(redis.errors.at(-1))).toContain('`commandTimeoutMs`'));
+  expect(redis.status).toBe('ready');
+  next.resume();
+  expect(await redis.ping()).toBe('PONG');
+});
+
 test('`tls: null` connects without TLS', async () => {
   await using master = await startFakeNode();
   await using sentinel = await startFakeSentinel({ master });

@@ -28,7 +28,9 @@ export class SentinelConnector extends FailoverConnector {
   override async connect(emit?: Emit): Promise<Duplex> {
     this.#rounds = 0;
     this.#finalError = undefined;
-    const stream = await super.connect(emit);
+    const stream = await super.connect((event, error) =>
+      emit?.(event, error && renameOptionsInError(error, optionNames)),
+    );
     clearTimeout(this.#nextRound);
     this.#nextRound = undefined;
     const finalError = this.#finalError as Error | undefined;
@@ -39,9 +41,8 @@ export class SentinelConnector extends FailoverConnector {
 
   /** Like ioredis' own connector, keeps waiting for any reason, until `sentinelRetryStrategy` ends the client. */
   protected override onWaiting(reason: Error, emit: Emit): void {
-    const error = renameOptionsInError(reason, optionNames);
-    process.nextTick(emit, 'error', error);
-    if (!this.#nextRound) this.#endRound(error);
+    process.nextTick(emit, 'error', reason);
+    if (!this.#nextRound) this.#endRound(renameOptionsInError(reason, optionNames));
   }
 
   /**
