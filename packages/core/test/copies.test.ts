@@ -41,7 +41,8 @@ describe('two copies of this package in one process', () => {
       .then(() => clients.get())
       .catch((reason: unknown) => reason);
     expect(ours.isSwitchmasterError(error)).toBe(true);
-    expect(error).not.toBeInstanceOf(ours.SwitchmasterError);
+    expect(error).toBeInstanceOf(ours.SwitchmasterError);
+    expect(Object.getPrototypeOf(error)).not.toBe(ours.SwitchmasterError.prototype);
   });
 });
 
