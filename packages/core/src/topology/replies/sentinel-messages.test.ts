@@ -312,6 +312,14 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     expect(report({}, [replica(A.host), replica(B.host, fields)]).undemoted).toEqual(is ? [B] : []);
   });
 
+  it.each<[true | undefined, Fields]>([
+    [true, { 'role-reported': 'master', 'master-port': '6379' }],
+    [undefined, { 'role-reported': 'master', 'master-port': '0' }],
+    [undefined, { 'role-reported': 'slave', 'master-port': '6379' }],
+  ])('tells a promoted replica from a former master: %s, %j', (is, fields) => {
+    expect(report({}, [replica(B.host, fields)]).replicas[0]?.isPromoted).toBe(is);
+  });
+
   it('reads missing and non-numeric fields as zero', () => {
     const row0 = row({ ip: B.host, port: '6379' });
     expect(report({ row: row({}) }, [row0])).toMatchObject({

@@ -42,6 +42,8 @@ export interface ReportedReplica extends Replica {
   readonly isDown?: boolean;
   /** The sentinel has lost its connection to the node, or the node still reports the role `master`. */
   readonly isExcluded?: true;
+  /** It reports the role `master`, and the sentinel has seen it as a replica, unlike a former master. */
+  readonly isPromoted?: true;
 }
 
 /** The run ID that a sentinel read from a node's `INFO`, `infoAgeMs` ago. */
@@ -207,10 +209,12 @@ function replicaHealth(
 ): Omit<ReportedReplica, keyof NodeAddress> {
   const flags = flagsOf(row);
   const offset = toNumber(row.get('slave-repl-offset'));
+  const isMaster = row.get('role-reported') === 'master';
   return {
     healthy: !isDown(row) && !flags.has('disconnected') && row.get('master-link-status') === 'ok',
     isDown: isDown(row),
-    ...((flags.has('disconnected') || row.get('role-reported') === 'master') && { isExcluded: true }),
+    ...((flags.has('disconnected') || isMaster) && { isExcluded: true }),
+    ...(isMaster && toNumber(row.get('master-port')) > 0 && { isPromoted: true }),
     masterLinkDownMs: toNumber(row.get('master-link-down-time')),
     offset,
     lagBytes: maxOffset - offset,
