@@ -87,10 +87,13 @@ export function tracedApps(adapter: string): string[] {
 
 /** Triggers each missing-dependency error: the adapters' own, and those that Node.js raises on import. */
 export const missingPeersApp = `
+  import { once } from 'node:events';
   import { createStore } from '@switchmaster/cache-manager';
   import { createRedis } from '@switchmaster/ioredis';
 
   const deployment = { name: 'mymaster', sentinels: ['s1:26379'] };
+  // The store loads its client in the background, and reports a failure as a warning.
+  const warned = once(process, 'warning', { signal: AbortSignal.timeout(60_000) });
   const attempts = [
     () => createRedis(deployment),
     () => createStore({ resolver: deployment }),
@@ -107,6 +110,7 @@ export const missingPeersApp = `
       console.log(error.message);
     }
   }
+  await warned;
   process.exit();
 `;
 export const legacyCacheApp = `
