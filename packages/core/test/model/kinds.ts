@@ -13,6 +13,8 @@ import { startScript, startHistories } from './scenarios/start.ts';
 
 export interface SearchResult {
   readonly numRuns: number;
+  /** In how many histories the judge made each remark. */
+  readonly counts: Readonly<Record<string, number>>;
   /** The shortest failing history that was found. `path` replays it. */
   readonly failure: (Outcome & { readonly path: string; readonly history: unknown }) | undefined;
 }
@@ -86,15 +88,17 @@ export async function search(
   { runs, seed, path, subject = realSubject, shrink = true, only }: Search,
 ): Promise<SearchResult> {
   const { histories: arbitrary, run } = kinds[kind];
+  const counts: Record<string, number> = {};
   const property = fc.asyncProperty(arbitrary, async (history) => {
-    const { violation } = await run(history, { subject, withTrace: false });
+    const { violation, remarks = [] } = await run(history, { subject, withTrace: false });
+    for (const remark of remarks) counts[remark] = (counts[remark] ?? 0) + 1;
     return !violation?.message.startsWith(only ?? '');
   });
   const extent =
     path === undefined ? { numRuns: runs, endOnFailure: !shrink } : { path, numRuns: 1, endOnFailure: true };
   const { numRuns, counterexample, counterexamplePath } = await fc.check(property, { seed, ...extent });
-  if (counterexample === null) return { numRuns, failure: undefined };
+  if (counterexample === null) return { numRuns, counts, failure: undefined };
   const [history] = counterexample;
   const outcome = await run(history, { subject, withTrace: true });
-  return { numRuns, failure: { ...outcome, path: counterexamplePath ?? '', history } };
+  return { numRuns, counts, failure: { ...outcome, path: counterexamplePath ?? '', history } };
 }

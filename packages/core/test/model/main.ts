@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { realSubject } from './client/load-core.ts';
-import { kinds, search, type Kind } from './kinds.ts';
+import { kinds, search, type Kind, type SearchResult } from './kinds.ts';
 import type { Outcome } from './simulation.ts';
 
 interface Options {
@@ -39,7 +39,8 @@ function print({ trace, violation }: Outcome, ...more: string[]): void {
 }
 
 async function run(kind: Kind): Promise<void> {
-  const { failure, numRuns } = await search(kind, { runs, seed, path });
+  const { failure, numRuns, counts } = await search(kind, { runs, seed, path });
+  if (choice.part) process.send?.(counts);
   if (failure === undefined)
     return path === undefined ? undefined : print({ trace: [], violation: undefined });
   print(
@@ -57,11 +58,17 @@ async function runInParts(): Promise<void> {
       return { kind, seed: seed + i, runs: Math.min(runsPerPart, total - i * runsPerPart) };
     });
   });
+  const totals = new Map<string, number>();
+  const add = (counts: SearchResult['counts']): void =>
+    Object.entries(counts).forEach(([remark, count]) =>
+      totals.set(remark, (totals.get(remark) ?? 0) + count),
+    );
   const work = async (): Promise<void> => {
     for (let part = parts.shift(); part; part = parts.shift()) {
       const startedAt = performance.now();
       const options = ['--part', '--kind', part.kind, '--runs', `${part.runs}`, '--seed', `${part.seed}`];
-      const [code] = (await once(fork(import.meta.filename, options), 'exit')) as [number | null];
+      const child = fork(import.meta.filename, options).on('message', add);
+      const [code] = (await once(child, 'close')) as [number | null];
       const seconds = ((performance.now() - startedAt) / 1000).toFixed(0);
       const result = code === 0 ? 'no violations' : 'FAILED';
       process.stdout.write(
@@ -71,6 +78,9 @@ async function runInParts(): Promise<void> {
     }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));
+  process.stdout.write('\nhistories\n');
+  for (const remark of [...totals.keys()].sort())
+    process.stdout.write(`${`${totals.get(remark)}`.padStart(9)}  ${remark}\n`);
 }
 
 function createCommand(): Command {

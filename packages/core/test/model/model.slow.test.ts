@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { realSubject } from './client/load-core.ts';
 import { findings } from './findings.ts';
 import { invariants } from './checkers/invariants.ts';
-import { exceptions } from './checkers/judge.ts';
+import { durableExceptions, exceptions } from './checkers/exceptions.ts';
 import { kinds, search } from './kinds.ts';
 import { mutants } from './mutants.ts';
 
@@ -40,12 +40,13 @@ describe('the model', { timeout: 240_000 }, () => {
     expect(failure?.violation?.message).toContain(`${breaks}: `);
   });
 
-  test('allows only losses that the manual names', () => {
-    const pages = ['guarantees', 'durable', 'how-it-works'].map(
-      (page) => new URL(`../../../../docs/${page}.md`, import.meta.url),
-    );
+  test.each([
+    [['guarantees', 'how-it-works'], exceptions],
+    [['durable'], durableExceptions],
+  ])('allows only the losses that %j name', (names, allowed) => {
+    const pages = names.map((page) => new URL(`../../../../docs/${page}.md`, import.meta.url));
     const manual = pages.map((page) => readFileSync(page, 'utf8').replaceAll('\n', ' ')).join(' ');
-    expect(exceptions.map(({ row }) => row).filter((row) => !manual.includes(row))).toEqual([]);
+    expect(allowed.map(({ row }) => row).filter((row) => !manual.includes(row))).toEqual([]);
   });
 
   test('has a mutant for every invariant', () => {

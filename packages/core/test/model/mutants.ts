@@ -291,4 +291,32 @@ export const mutants: readonly Mutant[] = [
     kind: 'planned',
     subject: concluding('may-have-run'),
   },
+  {
+    what: 'a replica that the sentinels cannot reach is not counted',
+    breaks: 'no write is lost',
+    subject: rewritingObservations((observation) =>
+      observation.type === 'role' && observation.role.kind === 'master'
+        ? { ...observation, role: { ...observation.role, silent: observation.role.online ?? [] } }
+        : observation,
+    ),
+  },
+  {
+    what: 'a promoted replica is not counted once its leader is cut off',
+    breaks: 'no write is lost',
+    kind: 'interrupted',
+    subject: rewritingObservations((observation) => {
+      if (observation.type !== 'report') return observation;
+      const replicas = observation.report.replicas.map((one) => ({
+        ...one,
+        healthy: one.healthy && !one.isExcluded,
+      }));
+      return { ...observation, report: { ...observation.report, replicas } };
+    }),
+  },
+  {
+    what: 'a move forgets the last command in flight',
+    breaks: 'every write gets a reply',
+    kind: 'planned',
+    subject: { ...realSubject, outcomesOf: (...args) => outcomesOf(...args).slice(0, -1) },
+  },
 ];

@@ -13,7 +13,7 @@ import { masterName } from './servers/sentinel.ts';
 import type { Server } from './servers/server.ts';
 import { Socket } from './client/socket.ts';
 import type { Timings } from './servers/timings.ts';
-import { Writer, type WriterSetup } from './client/writer.ts';
+import { Writer, type Write, type WriterSetup } from './client/writer.ts';
 
 /** What the histories of all kinds that run the whole client have in common. */
 export interface BaseHistory {
@@ -39,6 +39,8 @@ export interface RunOptions {
 export interface Outcome {
   readonly violation: Error | undefined;
   readonly trace: readonly string[];
+  /** What the judge saw, such as the exceptions that it used. */
+  readonly remarks?: ReadonlySet<string>;
 }
 
 const maxRecoveryMs = 40_000;
@@ -56,6 +58,7 @@ export class Simulation {
   topology: Topology | undefined;
   onStep: ((topology: Topology) => void) | undefined;
   #reference: ReferenceClient | undefined;
+  #remarks: ReadonlySet<string> = new Set(['not judged']);
   #error: Error | undefined;
 
   constructor(history: BaseHistory, timings: Timings, { subject, withTrace }: RunOptions) {
@@ -106,7 +109,8 @@ export class Simulation {
     process.off('unhandledRejection', fail);
     Error.stackTraceLimit = stackTraceLimit;
     if (this.#error) this.world.trace?.log('!', this.#error.stack ?? '');
-    return { violation: this.#error ?? this.checker.violation, trace: this.world.trace?.lines ?? [] };
+    const trace = this.world.trace?.lines ?? [];
+    return { violation: this.#error ?? this.checker.violation, trace, remarks: this.#remarks };
   }
 
   /** Creates the resolver and the clients. */
@@ -150,15 +154,26 @@ export class Simulation {
     );
   }
 
-  /** Waits until all writers use the master, and judges their writes. Does nothing if there is no master in the end. */
+  /** Waits until all writers use the master and have all replies, and judges their writes. */
   *finish(findMaster: () => string | undefined, since: number = this.world.clock.now): Script {
-    const master = (): RedisNode | undefined => this.world.nodes.find(({ name }) => name === findMaster());
+    const { world, writers, checker } = this;
+    const master = (): RedisNode | undefined => world.nodes.find(({ name }) => name === findMaster());
     const isDone = (node = master()): boolean => node !== undefined && this.hasResumed(node, since);
-    const hasResumed = yield* this.until(isDone, maxRecoveryMs);
+    for (const node of world.nodes) node.lagMs = 0;
+    if (!(yield* this.until(isDone, maxRecoveryMs)) && !master()) world.repair();
+    if (!(yield* this.until(isDone, maxRecoveryMs)))
+      return checker.fail('ends on the master', `not all writers have reached ${findMaster()}`);
+    const pending = (): Write | undefined =>
+      writers.flatMap(({ writes }) => writes).find(({ reply }) => reply === undefined);
+    for (const writer of writers) writer.stop();
+    if (!(yield* this.until(() => !pending() && master() !== undefined, maxRecoveryMs, 100)) && pending())
+      checker.fail('every write gets a reply', `${pending()?.tag} has none`);
     const last = master();
-    if (last && !hasResumed)
-      this.checker.fail('ends on the master', `not all writers have reached ${last.name}`);
-    if (last) judge(this, last, this.#reference);
+    if (last) this.judge(last);
+  }
+
+  judge(master: RedisNode): void {
+    this.#remarks = judge(this, master, this.#reference);
   }
 
   #serverAt({ host, port }: NodeAddress): Server {

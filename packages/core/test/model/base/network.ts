@@ -1,5 +1,6 @@
 import type { Random } from './random.ts';
 import type { VirtualClock } from './clock.ts';
+import { affecting, FaultLog } from './fault-log.ts';
 
 /** The network name of the process that runs the resolver. */
 export const client = 'client';
@@ -13,21 +14,18 @@ export interface Geography {
 
 /** Simulates reachability and latency. */
 export class Network {
-  /** Whether messages between sentinels can be lost or duplicated. */
-  lossy = false;
-  slow = false;
-  wasSlow = false;
-  wasLossy = false;
+  readonly faults: FaultLog;
+  /** `lossy`: messages between sentinels can be lost or duplicated. */
+  readonly #degraded = new Set<'slow' | 'lossy'>();
   readonly #geography: Geography | undefined;
   readonly #clock: VirtualClock;
   readonly #random: Random;
   #island: ReadonlySet<string> = new Set();
   readonly #cut = new Set<string>();
-  readonly #formerIslands: ReadonlySet<string>[] = [];
-  readonly #formerCuts = new Set<string>();
 
   /** Without a geography, each latency is 1 to 12 ms. */
   constructor(clock: VirtualClock, random: Random, geography: Geography | undefined) {
+    this.faults = new FaultLog(clock);
     this.#geography = geography;
     this.#clock = clock;
     this.#random = random;
@@ -38,42 +36,38 @@ export class Network {
     return this.#cut.size === 0 || !this.#cut.has(pairOf(a, b));
   }
 
-  /** Whether these two have ever been unable to reach each other. */
-  wasCut(a: string, b: string): boolean {
-    return this.#formerCuts.has(pairOf(a, b)) || this.#formerIslands.some((one) => one.has(a) !== one.has(b));
-  }
-
   /** Isolates these processes from all others. */
   partition(island: readonly string[]): void {
     this.#island = new Set(island);
-    this.#formerIslands.push(this.#island);
+    this.faults.end('network partition');
+    this.faults.begin('network partition', (a, b) => island.includes(a) !== island.includes(b));
   }
 
   cut(a: string, b: string): void {
     this.#cut.add(pairOf(a, b));
-    this.noteCut(a, b);
+    this.faults.begin(`network cut ${pairOf(a, b)}`, affecting(a, b));
   }
 
-  /** Records a fault that ends a connection between these two. */
-  noteCut(a: string, b: string): void {
-    this.#formerCuts.add(pairOf(a, b));
+  degrade(how: 'slow' | 'lossy'): void {
+    this.#degraded.add(how);
+    if (how === 'slow') this.faults.begin('network slow', (a, b) => a !== b);
   }
 
   restore(a: string, b: string): void {
     this.#cut.delete(pairOf(a, b));
+    this.faults.end(`network cut ${pairOf(a, b)}`);
   }
 
   heal(): void {
     this.#island = new Set();
     this.#cut.clear();
-    this.lossy = false;
-    this.slow = false;
+    this.#degraded.clear();
+    this.faults.end('network');
   }
 
   latencyMs(from: string = client, to: string = client): number {
     const fraction = this.#random.fraction();
-    this.wasSlow ||= this.slow;
-    if (this.#geography === undefined) return 1 + fraction * (this.slow ? 299 : 11);
+    if (this.#geography === undefined) return 1 + fraction * (this.#degraded.has('slow') ? 299 : 11);
     const { positions, jitterMs } = this.#geography;
     return 0.05 + Math.abs((positions[from] ?? 0) - (positions[to] ?? 0)) + jitterMs * fraction ** 4;
   }
@@ -91,10 +85,10 @@ export class Network {
 
   /** Sends a message that may be reordered, lost or duplicated. */
   send(from: string, to: string, arrive: () => void): void {
-    this.wasLossy ||= this.lossy;
-    if (!this.isOpen(from, to) || (this.lossy && this.#random.oneIn(3))) return;
+    const isLossy = this.#degraded.has('lossy');
+    if (!this.isOpen(from, to) || (isLossy && this.#random.oneIn(3))) return;
     this.#clock.after(this.latencyMs(from, to), arrive);
-    if (this.lossy && this.#random.oneIn(4)) this.later(arrive);
+    if (isLossy && this.#random.oneIn(4)) this.later(arrive);
   }
 
   stream(from: string, to: string): Stream {

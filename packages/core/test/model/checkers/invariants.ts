@@ -37,6 +37,7 @@ export const invariants = [
   'no write is lost',
   'a write runs once',
   'only a pause',
+  'every write gets a reply',
 ] as const;
 export type Invariant = (typeof invariants)[number];
 

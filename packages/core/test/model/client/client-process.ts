@@ -31,6 +31,8 @@ export interface Stall {
 export interface Pollable {
   /** Since when it has had something to read. `Infinity` if it has nothing. */
   readonly readyAt: number;
+  /** Whether it is read once more before the other ones are polled. */
+  readonly readsAgain?: boolean;
   onReady(): void;
 }
 
@@ -152,7 +154,9 @@ export class ClientProcess {
       this.timing.uvMetricsInfo.loopCount++;
       // If the microtasks of the last timer are slow, libuv can run the timers again without a poll.
       if (this.#runTimers() && this.random.fraction() < 0.1) this.#runTimers();
-      for (const pollable of this.#poll()) this.#call(() => pollable.onReady());
+      for (const pollable of this.#poll())
+        do this.#call(() => pollable.onReady());
+        while (pollable.readsAgain && !this.#hasExited);
       if (this.immediates.size > 0)
         for (const immediate of [...this.immediates])
           if (this.immediates.delete(immediate)) this.#call(immediate.run);

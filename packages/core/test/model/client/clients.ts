@@ -13,6 +13,10 @@ export interface ClientSetup {
   readonly resends: boolean;
   /** Whether a stream reconnects by itself. Otherwise the application opens a new one. */
   readonly reconnects: boolean;
+  /** Whether an old socket is closed with `end()`, so that its late replies arrive. */
+  readonly endsSockets?: boolean;
+  /** Whether a stream reads a large value behind each write. */
+  readonly readsLargeValues?: boolean;
 }
 
 export interface Environment {
@@ -33,7 +37,7 @@ export function createClient(setup: ClientSetup, environment: Environment): Appe
 }
 
 /** The smallest Redis client: it matches reply lines to commands. */
-function appendOn(socket: Duplex): Append {
+function appendOn(socket: Duplex, readsLargeValues = false): Append {
   const pending: ((line: string) => void)[] = [];
   let rest = '';
   socket.on('data', (chunk: Buffer) => {
@@ -45,21 +49,27 @@ function appendOn(socket: Duplex): Append {
     .on('error', () => {})
     .on('close', () => pending.splice(0).forEach((resolve) => resolve(closedReply)));
   socket.resume();
-  return (tag) => {
+  const send: (...command: string[]) => Promise<string> = (...command) => {
     if (!socket.writable) return Promise.resolve(closedReply);
-    socket.write(encode(['RPUSH', 'list', tag]));
+    socket.write(encode(command));
     return new Promise((resolve) => pending.push(resolve));
+  };
+  return (tag) => {
+    const reply = send('RPUSH', 'list', tag);
+    if (readsLargeValues) void send('GET', 'large');
+    return reply;
   };
 }
 
-function streamClient({ client, resends, reconnects }: ClientSetup, { resolver }: Environment): Append {
+function streamClient(setup: ClientSetup, { resolver }: Environment): Append {
+  const { client, resends, reconnects, readsLargeValues } = setup;
   const open = (): readonly [Duplex, Append] => {
     const stream = core.createFailoverStream(resolver, {
       inFlight: resends ? 'resend' : 'reject',
       reconnect: reconnects,
       durable: client === 'durable' ? { replicas: 'all', timeoutMs: 10_000 } : undefined,
     });
-    return [stream, appendOn(stream)];
+    return [stream, appendOn(stream, readsLargeValues)];
   };
   let [stream, append] = open();
   return (tag) => {
@@ -76,7 +86,7 @@ const failures: Readonly<Record<string, CallFailure>> = {
 
 const codeOf = (line: string): string => line.split(' ')[0] ?? '';
 
-function factoryClient({ resends }: ClientSetup, { resolver, dial }: Environment): Append {
+function factoryClient({ resends, endsSockets }: ClientSetup, { resolver, dial }: Environment): Append {
   const factory = core.createClientFactory(resolver, {
     create: async (address) => {
       const socket = dial(address);
@@ -85,7 +95,7 @@ function factoryClient({ resends }: ClientSetup, { resolver, dial }: Environment
       });
       return { socket, append: appendOn(socket) };
     },
-    close: ({ socket }) => socket.destroy(),
+    close: ({ socket }) => (endsSockets ? socket.end() : socket.destroy()),
     classifyError: (error) => failures[codeOf((error as Error).message)],
   });
   const call = async (append: Append, tag: string): Promise<string> => {
@@ -103,7 +113,7 @@ function factoryClient({ resends }: ClientSetup, { resolver, dial }: Environment
 }
 
 /** A client as core's README describes it in "Follow a failover yourself". */
-function followingClient({ resends }: ClientSetup, { resolver, process }: Environment): Append {
+function followingClient({ resends, endsSockets }: ClientSetup, { resolver, process }: Environment): Append {
   const queue: (() => void)[] = [];
   let current:
     | { readonly socket: Duplex; readonly address: NodeAddress; readonly append: Append }
@@ -113,7 +123,7 @@ function followingClient({ resends }: ClientSetup, { resolver, process }: Enviro
   const flush = (): void => queue.splice(0).forEach((resume) => resume());
   const connect = async (): Promise<void> => {
     const attempt = ++attempts;
-    current?.socket.destroy();
+    current?.socket[endsSockets ? 'end' : 'destroy']();
     current = undefined;
     const socket = await resolver.connect().catch(() => undefined);
     if (attempt !== attempts) return void socket?.destroy();

@@ -4,6 +4,7 @@ import type { ClientProcess, Pollable } from './client-process.ts';
 import type { Failover } from '../servers/failover.ts';
 import { client, type Stream } from '../base/network.ts';
 import { abridge } from '../base/resp.ts';
+import { fullChunkBytes } from '../servers/node-replies.ts';
 import type { Connection, Server } from '../servers/server.ts';
 
 export interface SocketOptions {
@@ -14,7 +15,7 @@ export interface SocketOptions {
 }
 
 interface Packet {
-  readonly type: 'connect' | 'data' | 'end' | 'ECONNREFUSED';
+  readonly type: 'connect' | 'data' | 'end' | 'ECONNREFUSED' | 'ECONNRESET';
   readonly text: string;
   readonly reveals: Failover | undefined;
   readonly at: number;
@@ -34,6 +35,8 @@ export class Socket extends Duplex implements Pollable {
   readonly #connection: Connection;
   readonly #label: string;
   #hasWritten = false;
+  #isReset = false;
+  #lastReadBytes = 0;
   /** The kernel's buffer, which also fills while the process is stalled. */
   readonly #inbox: Packet[] = [];
 
@@ -50,8 +53,12 @@ export class Socket extends Duplex implements Pollable {
     this.remotePort = server.address.port;
     this.#connection = {
       send: (text, reveals) => this.#sendData(text, reveals),
-      end: () => this.#send('end'),
+      end: (isReset) => {
+        this.#isReset = isReset;
+        this.#send(isReset ? 'ECONNRESET' : 'end');
+      },
       commands: [],
+      unread: [],
       isResp3: false,
       blockedUntil: () => Math.max(this.#up.blockedUntil, this.#down.blockedUntil),
       writeOffset: 0,
@@ -63,6 +70,11 @@ export class Socket extends Duplex implements Pollable {
     return this.readableFlowing === false ? Infinity : (this.#inbox[0]?.at ?? Infinity);
   }
 
+  get readsAgain(): boolean {
+    const isFull = this.#lastReadBytes >= fullChunkBytes && !this.destroyed;
+    return isFull && this.readyAt < Infinity && this.#inbox[0]?.type === 'data';
+  }
+
   /** Reads all data that has arrived by now. The end of the stream needs another poll. */
   onReady(): void {
     const type = this.#inbox[0]?.type;
@@ -71,7 +83,7 @@ export class Socket extends Duplex implements Pollable {
     if (type === 'data') return this.#readData();
     this.#take();
     this.#log(type);
-    if (type === 'ECONNREFUSED') return this.#fail(type);
+    if (type === 'ECONNREFUSED' || type === 'ECONNRESET') return this.#fail(type);
     this.connecting = false;
     if (type === 'connect') return void this.emit(this.#options.usesTls ? 'secureConnect' : 'connect');
     this.push(null);
@@ -118,6 +130,9 @@ export class Socket extends Duplex implements Pollable {
 
   #sendData(text: string, reveals: Failover | undefined): void {
     const { setup, random } = this.#process;
+    // No packet may be larger than the buffer of a read.
+    for (; text.length > 2 * fullChunkBytes; text = text.slice(fullChunkBytes))
+      this.#send('data', text.slice(0, fullChunkBytes));
     const cut = setup.splitsReplies && random.oneIn(4) ? random.between(1, text.length - 1) : 0;
     if (cut > 0) this.#send('data', text.slice(0, cut));
     this.#send('data', text.slice(cut), reveals, cut > 0 ? random.fraction() : 0);
@@ -125,6 +140,7 @@ export class Socket extends Duplex implements Pollable {
 
   #send(type: Packet['type'], text = '', reveals?: Failover, extraMs?: number): void {
     this.#down.push(() => {
+      if (type === 'data' && this.#isReset) return;
       this.#inbox.push({ type, text, reveals, at: this.#server.now });
       this.#process.pollables.add(this);
     }, extraMs);
@@ -143,7 +159,8 @@ export class Socket extends Duplex implements Pollable {
       text += piece;
     }
     this.#log('read ', text);
-    this.bytesRead += text.length;
+    for (const run of this.#connection.unread.splice(0)) run.readAt = this.#server.now;
+    this.bytesRead += this.#lastReadBytes = text.length;
     const { onread } = this.#options;
     if (Buffer.isBuffer(onread?.buffer)) onread.callback(onread.buffer.write(text, 'latin1'), onread.buffer);
     else this.push(text, 'latin1');

@@ -34,6 +34,7 @@ export class Writer {
   readonly #random: Random;
   #client: { readonly append: Append; readonly process: Environment['process'] } | undefined;
   #pending = 0;
+  #isStopped = false;
   #stopTimer = (): void => {};
 
   constructor(world: Deployment, name: string, setup: WriterSetup) {
@@ -50,7 +51,7 @@ export class Writer {
   /** Writes now, and from now on. */
   start(): void {
     const { process } = this.#client ?? {};
-    if (process === undefined) return;
+    if (process === undefined || this.#isStopped) return;
     const { everyMs, burst, chain } = this.setup;
     const isDense = this.#world.clock.now < this.denseUntil;
     const delayMs = (isDense ? everyMs : sparseEveryMs) * (0.5 + this.#random.fraction());
@@ -62,6 +63,10 @@ export class Writer {
     this.#stopTimer();
     const timer = process.startTimer(() => this.start(), delayMs);
     this.#stopTimer = () => process.timers.delete(timer);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
   }
 
   async #write(forMs: number, following: number): Promise<void> {

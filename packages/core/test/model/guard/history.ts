@@ -125,6 +125,6 @@ function injectFault(world: Deployment, guards: readonly GuardAgent[], fault: Gu
       return network.cut(fault.one, fault.other);
     case 'network':
       if (fault.what === 'heal') network.heal();
-      else network[fault.what] = true;
+      else network.degrade(fault.what);
   }
 }

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { baseHistory, between } from './arbitraries.ts';
+import { faultyHistory, between } from './arbitraries.ts';
 import type { BaseHistory, Script, Simulation } from '../simulation.ts';
 
 /** The sentinel on the master's host leads a planned failover, and is then stopped, as by a `preStop` hook. */
@@ -14,7 +14,7 @@ export interface EvictionHistory extends BaseHistory {
 }
 
 export const evictionHistories: fc.Arbitrary<EvictionHistory> = fc.record({
-  ...baseHistory({ sharesHosts: fc.constant(true) }, { switchOn: fc.constant('promotion') }),
+  ...faultyHistory({ sharesHosts: fc.constant(true) }, { switchOn: fc.constant('promotion') }),
   startMs: between(-1000, 1000),
   leaderStopMs: between(0, 1500),
   masterStopMs: between(0, 1500),

@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import type { Deployment } from '../servers/deployment.ts';
+import { affecting } from '../base/fault-log.ts';
 import { client } from '../base/network.ts';
 import type { Sentinel } from '../servers/sentinel.ts';
+import type { Server } from '../servers/server.ts';
 
 /** The events of a failover at which a fault can be injected. */
 const steps = [
@@ -128,28 +130,29 @@ export function injectFault(world: Deployment, clients: Clients, fault: Fault): 
 
 function injectNodeFault(world: Deployment, name: string, what: string): void {
   const node = world.node(name);
-  world.wasReconfigured ||= ['promote', 'demote', 'restart as master'].includes(what);
+  if (['promote', 'demote', 'restart as master'].includes(what)) world.reconfiguredAt.push(node.now);
   if (what === 'crash') node.crash();
   else if (what === 'freeze') node.freeze();
   else if (what === 'thaw') node.thaw();
   else if (what === 'kill clients') node.breakConnections();
   else if (what === 'promote') node.replicate(undefined);
   else if (what === 'demote') node.replicate(world.random.pick(world.nodes)?.name);
-  else if (what === 'stale name') misrouteNode(world, name);
+  else if (what === 'stale name') misroute(node);
   else if (what === 'restart with a new IP address') node.relocate();
   else node.restart(what === 'restart as master');
 }
 
-function misrouteNode(world: Deployment, name: string): void {
-  world.misrouted.add(name);
-  world.node(name).breakConnections();
+function misroute(server: Server): void {
+  server.world.misrouted.add(server.name);
+  server.world.network.faults.begin('misrouted', affecting(client, server.name));
+  server.breakConnections();
 }
 
 function injectSentinelFault(world: Deployment, nth: number, what: string): void {
   const which = nth % world.sentinels.length;
   const sentinel = world.sentinels[which];
   if (sentinel === undefined) return;
-  world.wasReconfigured ||= ['monitor again', 'restart with an old file'].includes(what);
+  if (['monitor again', 'restart with an old file'].includes(what)) world.reconfiguredAt.push(sentinel.now);
   if (what === 'crash') sentinel.crash();
   else if (what === 'freeze') sentinel.freeze();
   else if (what === 'thaw') sentinel.thaw();
@@ -160,16 +163,14 @@ function injectSentinelFault(world: Deployment, nth: number, what: string): void
   else if (what === 'cut off from the client') world.network.cut(client, sentinel.name);
   else if (what === 'reuse its address') {
     // Most configured addresses leading elsewhere would mean that the deployment was set up again.
-    if (world.sentinels.every(({ name }) => !world.misrouted.has(name))) world.misrouted.add(sentinel.name);
-    sentinel.breakConnections();
+    if (world.sentinels.every(({ name }) => !world.misrouted.has(name))) misroute(sentinel);
   } else sentinel.restart(what === 'restart' ? 0 : world.random.between(1, 6));
 }
 
 function injectNetworkFault(world: Deployment, island: readonly boolean[], what: string): void {
   if (what === 'partition') world.network.partition(allProcesses(world).filter((_, index) => island[index]));
   else if (what === 'heal') world.network.heal();
-  else if (what === 'lossy') world.network.lossy = true;
-  else world.network.slow = true;
+  else world.network.degrade(what === 'lossy' ? 'lossy' : 'slow');
 }
 
 function injectClientFault(world: Deployment, clients: Clients, nth: number, what: string): void {
@@ -195,7 +196,7 @@ function injectAtStep(
   else if (what === 'freeze') target.freeze();
   else if (what === 'cut off') world.network.partition([targetName]);
   else if (what === 'stop the client') clients.stop();
-  else if (what === 'stale name') misrouteNode(world, whom === 'leader' ? leader.master : targetName);
+  else if (what === 'stale name') misroute(world.node(whom === 'leader' ? leader.master : targetName));
   else leader.reset(undefined);
 }
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { baseHistory, between } from './arbitraries.ts';
+import { faultyHistory, between } from './arbitraries.ts';
 import { partitionClient } from './client-partition.ts';
 import type { Deployment } from '../servers/deployment.ts';
 import type { Failover } from '../servers/failover.ts';
@@ -27,7 +27,7 @@ export interface InterruptedHistory extends BaseHistory {
 const causeAtMs = 400;
 
 export const interruptedHistories: fc.Arbitrary<InterruptedHistory> = fc.record({
-  ...baseHistory(),
+  ...faultyHistory(),
   cause: fc.constantFrom(...causes),
   outageMs: fc.oneof(between(1000, 3000), between(3000, 8000)),
   target: fc.constantFrom(...targets),

@@ -1,5 +1,12 @@
 import fc from 'fast-check';
-import { baseHistory, between, writers as steadyWriters, type Arbitraries } from './arbitraries.ts';
+import {
+  baseHistory,
+  between,
+  listOf,
+  sometimes,
+  writers as steadyWriters,
+  type Arbitraries,
+} from './arbitraries.ts';
 import type { Stall } from '../client/client-process.ts';
 import { selectReplica } from '../servers/failover.ts';
 import type { Geography } from '../base/network.ts';
@@ -27,6 +34,8 @@ interface PlannedFailover {
   /** The replication lag of each node, from the notice until after the promotion. */
   readonly lagsMs: readonly number[];
   readonly stalls: readonly (PlannedStall & Moment)[];
+  /** The master pauses, as for a fork or a slow command. */
+  readonly pause?: (Moment & { readonly ms: number }) | undefined;
 }
 
 /** Planned failovers with Sentinel's real periods. No server fails, and the leader is at most 40 ms away. */
@@ -42,16 +51,9 @@ export interface PlannedHistory extends BaseHistory {
 const noticeMs = 250;
 const maxWaitMs = 60_000;
 
-/** Each feature is off in many histories, because one fault often hides another. */
-const sometimes = <T, Off>(oneIn: number, on: fc.Arbitrary<T>, off: Off): fc.Arbitrary<T | Off> =>
-  fc.oneof({ arbitrary: fc.constant(off), weight: oneIn - 1 }, { arbitrary: on, weight: 1 });
-
 /** Every order of magnitude is equally likely. */
 const scale = (min: number, max: number): fc.Arbitrary<number> =>
   between(0, 100).map((step) => Number((min * (max / min) ** (step / 100)).toPrecision(2)));
-
-const listOf = <T>(item: fc.Arbitrary<T>, length: number): fc.Arbitrary<T[]> =>
-  fc.array(item, { minLength: length, maxLength: length });
 
 /** In tenths of the spread. In the last shape, only the first master is near, and s1 is either next or last. */
 const shapes = fc.oneof(
@@ -90,7 +92,16 @@ const stallInFlight: Arbitraries<PlannedStall & Moment> = {
   ms: between(0, 2500),
 };
 
-/** The same during discovery. */
+/** A stall from just before the first event until after the promotion. */
+const stallUnaware: Arbitraries<PlannedStall & Moment> = {
+  ...stallInFlight,
+  after: fc.constant('notice'),
+  delayMs: between(noticeMs - 50, noticeMs),
+  place: fc.constantFrom('callback', 'instruction'),
+  skip: between(0, 10),
+};
+
+/** A stall during discovery. */
 const stallAtStart: Arbitraries<PlannedStall> = {
   promotions: fc.constantFrom(1, 1, 0),
   ms: scale(50, 2000),
@@ -106,7 +117,18 @@ const failovers = (afterMs: fc.Arbitrary<number>): fc.Arbitrary<PlannedFailover>
     afterMs,
     resets: sometimes(7, fc.subarray([0, 1, 2], { minLength: 1 }), []),
     lagsMs: sometimes(2, listOf(lagMs, 3), []),
-    stalls: fc.array(fc.oneof(fc.record(anyStall), fc.record(stallInFlight)), { maxLength: 2 }),
+    stalls: fc.array(fc.oneof(fc.record(anyStall), fc.record(stallInFlight), fc.record(stallUnaware)), {
+      maxLength: 2,
+    }),
+    pause: sometimes(
+      3,
+      fc.record({
+        after: anyStall.after,
+        delayMs: between(0, 100),
+        ms: fc.oneof(scale(5, 500), between(100, 500)),
+      }),
+      undefined,
+    ),
   });
 
 /** With long intervals, nothing wakes an idle process, and reports get old. */
@@ -123,6 +145,7 @@ export const plannedHistories: fc.Arbitrary<PlannedHistory> = fc.record({
       writeEveryMs: sometimes(4, scale(10, 300), undefined),
       fullSyncMs: fc.constantFrom(50, 50, 5000),
       configEpoch: between(0, 1),
+      deniesWait: sometimes(8, fc.constant(true), false),
       geography: geographies,
     },
     {
@@ -140,7 +163,8 @@ export const plannedHistories: fc.Arbitrary<PlannedHistory> = fc.record({
   writers: fc.array(
     fc.record({
       ...steadyWriters,
-      everyMs: scale(8, 100),
+      everyMs: fc.oneof(scale(4, 30), scale(4, 100)),
+      readsLargeValues: sometimes(8, fc.constant(true), false),
       burst: fc.constantFrom(1, 1, 1, 5, 20),
       chain: fc.constantFrom(0, 0, 2),
     }),
@@ -178,6 +202,7 @@ export function plannedScript(simulation: Simulation, history: PlannedHistory): 
 class Operator {
   readonly #simulation: Simulation;
   readonly #history: PlannedHistory;
+  #hasEnded = false;
   #planned: (Moment & { readonly run: () => void })[] = [];
 
   constructor(simulation: Simulation, history: PlannedHistory) {
@@ -186,7 +211,11 @@ class Operator {
     const { world } = simulation;
     world.onPublish = (channel) => this.#reach(channel);
     // A sentinel that still takes the candidate for a former master demotes it. That is no planned failover any more.
-    world.clock.every(100, () => world.node(this.#master).isMaster || simulation.process.exit());
+    world.clock.every(5, () => {
+      if (world.node(this.#master).isMaster) return;
+      simulation.judge(world.node(this.#master));
+      simulation.process.exit();
+    });
   }
 
   /** The node that was promoted last. */
@@ -206,15 +235,24 @@ class Operator {
     else startApplication();
     if (firstWrite) this.#planned.push({ ...firstWrite, run: () => this.#writeDensely(noticeMs) });
     yield start ? 0 : firstWrite ? 1000 : 400;
-    for (const failover of all) if (!(yield* this.#failOver(failover))) return;
-    // Most histories end soon after the last promotion, since the seconds until the sentinels agree take the most time.
+    for (const failover of all) if (!(yield* this.#failOver(failover))) break;
+    this.#hasEnded = true;
     yield* simulation.until(() => this.#planned.length === 0 && simulation.resolver !== undefined, 3000);
+    if (simulation.resolver === undefined) startApplication();
     this.#writeDensely(0, true);
+    yield* simulation.until(() => simulation.world.agreedMaster() !== undefined, maxWaitMs);
     yield* simulation.finish(() => this.#master, simulation.world.promotions.at(-1)?.at);
   }
 
   /** Returns whether the promotion has happened. */
-  *#failOver({ leader: index, afterMs, resets, lagsMs, stalls: all }: PlannedFailover): Script<boolean> {
+  *#failOver({
+    leader: index,
+    afterMs,
+    resets,
+    lagsMs,
+    stalls: all,
+    pause,
+  }: PlannedFailover): Script<boolean> {
     const simulation = this.#simulation;
     const { sentinels, nodes, promotions, clock } = simulation.world;
     const leader = sentinels[index % sentinels.length] as Sentinel;
@@ -228,6 +266,8 @@ class Operator {
     const count = promotions.length;
     if (!(yield* simulation.until(isSafe, maxWaitMs))) return false;
     for (const stall of all) this.#planned.push({ ...stall, run: () => this.#stall(stall, count) });
+    const master = simulation.world.node(this.#master);
+    if (pause) this.#planned.push({ ...pause, run: () => master.pause(pause.ms) });
     for (const [i, node] of nodes.entries()) node.lagMs = lagsMs[i] ?? 0;
     this.#reach('notice');
     yield noticeMs;
@@ -240,7 +280,7 @@ class Operator {
   #stall(stall: PlannedStall, promotionsBefore: number): void {
     const { process, world } = this.#simulation;
     const count = Math.min(promotionsBefore + stall.promotions, this.#history.failovers.length);
-    process.stall({ ...stall, until: () => world.promotions.length >= count });
+    process.stall({ ...stall, until: () => this.#hasEnded || world.promotions.length >= count });
   }
 
   #reach(moment: string): void {

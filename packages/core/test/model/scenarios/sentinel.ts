@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { baseHistory } from './arbitraries.ts';
+import { faultyHistory } from './arbitraries.ts';
 import { faults, injectFault, type Clients, type TimedFault } from './faults.ts';
 import type { BaseHistory, Script, Simulation } from '../simulation.ts';
 
@@ -8,7 +8,7 @@ export interface History extends BaseHistory {
 }
 
 export const histories: fc.Arbitrary<History> = fc.record({
-  ...baseHistory(
+  ...faultyHistory(
     { wantsReplicas: fc.boolean() },
     {
       hold: fc.constantFrom(undefined, undefined, { timeoutMs: 400 }, { timeoutMs: 5000 }, false as const),

@@ -17,6 +17,12 @@ export interface Setup {
   readonly sharesHosts?: boolean;
   /** `replica-priority` of B, C and D. */
   readonly priorities?: readonly number[];
+  /** The replication lag of each node, until the faults end. */
+  readonly lagsMs?: readonly number[];
+  /** Whether one more replica has priority 0, and an address that the sentinels cannot reach. */
+  readonly hasBackup?: boolean;
+  /** Whether the user may not run `WAIT`. */
+  readonly deniesWait?: boolean;
   /** Another application writes to every master at this interval. */
   readonly writeEveryMs?: number | undefined;
   /** How long a full synchronization takes. Default 50. */
@@ -42,14 +48,17 @@ export class Deployment {
   readonly random: Random;
   readonly network: Network;
   readonly nodes: readonly RedisNode[];
+  readonly backup: RedisNode | undefined;
   readonly sentinels: readonly Sentinel[];
   readonly trace: Trace | undefined;
   readonly setup: Setup;
   readonly timings: Timings;
   readonly quorum = 2;
   readonly promotions: Promotion[] = [];
-  /** Whether an operator or an outdated configuration file has changed a server's role or master. */
-  wasReconfigured = false;
+  /** The sentinels that have begun a failover. */
+  readonly leaders: Set<string> = new Set<string>();
+  /** When an operator or an outdated configuration file changed a server's role or master. */
+  readonly reconfiguredAt: number[] = [];
   socketCount = 0;
   observer: Record<'chosen' | 'promoted', (failover: Failover) => void> | undefined;
   onPublish: ((channel: string) => void) | undefined;
@@ -62,9 +71,11 @@ export class Deployment {
     this.random = new Random(seed);
     this.network = new Network(this.clock, this.random.fork(), setup.geography);
     this.trace = withTrace ? new Trace(this.clock) : undefined;
-    const nodes = ['A', 'B', 'C', 'D'].slice(0, setup.nodes);
+    const nodes = ['A', 'B', 'C', 'D', 'E'].slice(0, setup.nodes + (setup.hasBackup ? 1 : 0));
     const sentinels = ['s1', 's2', 's3', 's4', 's5'].slice(0, setup.sentinels);
-    this.nodes = nodes.map((name, i) => new RedisNode(this, name, setup.priorities?.[i - 1]));
+    const priorityOf = (i: number): number | undefined => (i < setup.nodes ? setup.priorities?.[i - 1] : 0);
+    this.nodes = nodes.map((name, i) => new RedisNode(this, name, priorityOf(i), setup.lagsMs?.[i]));
+    this.backup = this.nodes[setup.nodes];
     for (const replica of this.nodes.slice(1)) replica.startAsReplicaOf(this.node('A'));
     this.sentinels = sentinels.map(
       (name, i) => new Sentinel(this, name, setup.sharesHosts ? nodes[i] : undefined),
@@ -107,6 +118,7 @@ export class Deployment {
     this.#faultsCleared = true;
     this.#triggeredFaults.length = 0;
     this.network.heal();
+    this.network.faults.end('');
     this.misrouted.clear();
     for (const server of [...this.nodes, ...this.sentinels]) server.revive();
     this.trace?.log('-', 'the faults stop');
@@ -128,7 +140,7 @@ export class Deployment {
   repair(): void {
     const [first] = [...this.sentinels].sort((a, b) => b.configEpoch - a.configEpoch);
     const master = first?.master ?? 'A';
-    this.wasReconfigured = true;
+    this.reconfiguredAt.push(this.clock.now);
     this.trace?.log('operator', `${masterName} is ${master}: REPLICAOF, SENTINEL REMOVE and MONITOR`);
     for (const node of this.nodes) node.replicate(node.name === master ? undefined : master);
     for (const sentinel of this.sentinels) sentinel.reset(master);

@@ -39,6 +39,7 @@ export class MonitoredNode {
 
   /** Starts as a node that the sentinel has monitored for a long time. */
   startAsKnown(infoAgeMs: number): void {
+    if (this.node === this.#sentinel.world.backup) return void (this.lastOkAt = -1e6);
     this.hasLink = true;
     this.#info = infoOf(this.node);
     this.#infoAt = -infoAgeMs;
@@ -90,6 +91,7 @@ export class MonitoredNode {
       ...(isReplica && {
         'master-link-down-time': of !== undefined && runId && !hasLink ? 1000 : 0,
         'master-link-status': hasLink ? 'ok' : 'err',
+        'master-port': offset > 0 ? this.node.address.port : 0,
         'slave-priority': priority,
         'slave-repl-offset': offset,
       }),
@@ -139,6 +141,7 @@ export class MonitoredNode {
     const isDemoted = this.node.name === master && this.#info.of !== undefined;
     const silentMs = now - (this.#pingedAt ?? (this.hasLink ? now : this.lastOkAt));
     const isDown = silentMs > downAfterMs || (isDemoted && now - this.#roleSince > downAfterMs + 2 * infoMs);
+    if (isDown) this.node.markedDownAt.set(this.#sentinel.name, now);
     if (isDown === this.isDown) return;
     this.downSince = isDown ? now : undefined;
     this.#sentinel.announce(isDown ? '+sdown' : '-sdown', this.node.name);

@@ -2,6 +2,9 @@ import type { RedisNode } from './redis-node.ts';
 import { encode, encodeInfo, type Fields } from '../base/resp.ts';
 import type { Connection } from './server.ts';
 
+/** After a read of this size, Node.js may read from the same socket again without a poll. */
+export const fullChunkBytes = 16_384;
+
 /** The encoded reply of a node, which is empty if the command blocks. */
 export function replyOfNode(
   node: RedisNode,
@@ -14,6 +17,8 @@ export function replyOfNode(
       return '+PONG\r\n';
     case 'LLEN':
       return encode(node.list.length);
+    case 'GET':
+      return `+${'x'.repeat(fullChunkBytes)}\r\n`;
     case 'INFO':
       return encodeInfo(infoOf(node, args[0]));
     case 'ROLE': {
@@ -36,6 +41,7 @@ export function replyOfNode(
         return '-NOREPLICAS Not enough good replicas to write.\r\n';
       return node.append(connection, args[1] ?? '');
     case 'WAIT':
+      if (world.setup.deniesWait) return "-NOPERM User app has no permissions to run the 'wait' command\r\n";
       if (of) return '-ERR WAIT cannot be used with replica instances.\r\n';
       return node.wait(connection, Number(args[0]), Number(args[1]));
     default:
@@ -62,9 +68,11 @@ function infoOf(node: RedisNode, section: string | undefined): Fields {
     master_repl_offset: offset,
     second_repl_offset: former.offset,
   };
-  for (const [i, { replica, isOnline, acknowledged }] of [...node.links].entries()) {
+  for (const [i, { replica, isOnline, acknowledged, heardAt }] of [...node.links].entries()) {
     const state = isOnline ? 'online' : 'wait_bgsave';
-    fields[`slave${i}`] = `ip=${replica.name},port=${address.port},state=${state},offset=${acknowledged}`;
+    const lag = Math.floor(node.now / 1000) - Math.floor(heardAt / 1000);
+    fields[`slave${i}`] =
+      `ip=${replica.name},port=${address.port},state=${state},offset=${acknowledged},lag=${lag}`;
   }
   return fields;
 }

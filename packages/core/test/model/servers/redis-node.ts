@@ -1,5 +1,6 @@
 import type { Deployment } from './deployment.ts';
 import type { Failover } from './failover.ts';
+import { affecting } from '../base/fault-log.ts';
 import { client, type Stream } from '../base/network.ts';
 import { replyOfNode } from './node-replies.ts';
 import { encode } from '../base/resp.ts';
@@ -9,13 +10,15 @@ export const nodePort = 6379;
 
 /** A guard may miss a process that runs for less than its polling interval. */
 const unseenMs = 80;
+/** A sentinel's tick, and the time that its report takes. */
+const markMs = 200;
 
 export interface Promotion {
   readonly node: RedisNode;
   readonly at: number;
   /** `undefined` if no sentinel has ordered it. */
   readonly failover: Failover | undefined;
-  /** How far the replica has been behind the failover's master. `Infinity` if it had not synchronized with it. */
+  /** How far the replica has been behind the failover's master. `Infinity` if it had no link to it. */
   readonly lagMs: number;
 }
 
@@ -25,9 +28,11 @@ export interface Run {
   readonly node: RedisNode;
   readonly at: number;
   readonly reply: string;
+  /** The client read its reply no earlier than this. */
+  readAt: number;
   readonly lineage: readonly Promotion[];
-  /** Whether a partition separated the node from most sentinels. */
-  readonly isCutOff: boolean;
+  /** The nodes that most running sentinels had marked as down. */
+  readonly down: readonly RedisNode[];
   /** Whether the command had waited in the socket of a frozen node. */
   readonly wasUnread: boolean;
   /** Until this time, the network has dropped the packets of the client's connection. */
@@ -42,7 +47,10 @@ interface Link {
   readonly acknowledgements: Stream;
   isOnline: boolean;
   acknowledged: number;
+  heardAt: number;
   slowestMs: number;
+  /** Whether the master has crashed. What had not arrived by then is gone. */
+  isBroken?: boolean;
 }
 
 /** A Redis server whose data is one list. It keeps that data at a restart. */
@@ -62,7 +70,9 @@ export class RedisNode extends Server {
   /** The number of write commands. */
   writes = 0;
   /** Delays what this node receives from its master. */
-  lagMs = 0;
+  lagMs: number;
+  /** When each sentinel last had this node marked as down. */
+  readonly markedDownAt: Map<string, number> = new Map<string, number>();
   /** The links of this node's replicas. */
   readonly links: Set<Link> = new Set<Link>();
   /** When replicas came online. */
@@ -72,9 +82,10 @@ export class RedisNode extends Server {
   readonly downtimes: { readonly from: number; to: number }[] = [];
   #link: Link | undefined;
 
-  constructor(world: Deployment, name: string, priority = 100) {
+  constructor(world: Deployment, name: string, priority = 100, lagMs = 0) {
     super(world, name, nodePort);
     this.priority = priority;
+    this.lagMs = lagMs;
     this.runId = `${world.random.between(0, 99)}${name}`;
     world.clock.after(world.random.between(0, 1000), () => {
       world.clock.every(1000, () => this.receive(() => this.#acknowledge()));
@@ -109,20 +120,27 @@ export class RedisNode extends Server {
     this.writes++;
     connection.writeOffset = this.propagate(35, tag);
     const reply = `:${this.list.length}`;
-    const { sentinels, network } = this.world;
-    const isCutOff = 2 * sentinels.filter((one) => this.reaches(one)).length < sentinels.length;
+    const { nodes, network } = this.world;
     const blockedUntil = network.isOpen(client, this.name) ? connection.blockedUntil() : this.now;
-    this.runs.push({
+    const run: Run = {
       tag,
       node: this,
       at: this.now,
       reply,
+      readAt: this.now,
       lineage: this.lineage,
-      isCutOff,
+      down: nodes.filter((node) => node.#isMarkedDown()),
       wasUnread: this.since === this.now,
       blockedUntil,
-    });
+    };
+    this.runs.push(run);
+    connection.unread.push(run);
     return `${reply}\r\n`;
+  }
+
+  #isMarkedDown(): boolean {
+    const recent = [...this.markedDownAt.values()].filter((at) => this.now - at < markMs);
+    return 2 * recent.length > this.world.sentinels.filter(({ state }) => state === 'up').length;
   }
 
   /** Adds to the replication stream of a master, and returns the offset. */
@@ -148,6 +166,9 @@ export class RedisNode extends Server {
       this.killClients();
       if (of === this.of) return;
       if (of === undefined) return this.#promote(failover);
+      // Without a master, the deployment is down until the next promotion.
+      if (this.world.promotions.at(-1)?.node === this)
+        this.world.network.faults.begin('demoted', affecting(this.name));
       this.of = of;
       this.#connect();
     });
@@ -158,12 +179,11 @@ export class RedisNode extends Server {
     this.#synchronize(this.#openLink(master));
   }
 
-  override killClients(): void {
-    super.killClients();
+  override killClients(isReset = false): void {
+    super.killClients(isReset);
     for (const sentinel of this.world.sentinels) sentinel.nodes.get(this.name)?.loseLink();
   }
 
-  /** A write that was already sent to a replica arrives even if the master crashes. */
   override crash(): void {
     if (this.state === 'down') return;
     super.crash();
@@ -171,7 +191,10 @@ export class RedisNode extends Server {
     if (last && this.now - last.to < unseenMs) last.to = Infinity;
     else this.downtimes.push({ from: this.now, to: Infinity });
     this.#closeLink();
-    for (const link of this.links) if (!this.reaches(link.replica)) link.replica.#connect();
+    for (const link of this.links) {
+      link.isBroken = true;
+      if (!this.reaches(link.replica)) link.replica.#connect();
+    }
     this.#dropReplicas();
   }
 
@@ -200,6 +223,7 @@ export class RedisNode extends Server {
     const promotion = { node: this, at: this.now, failover, lagMs };
     if (failover) this.world.observer?.promoted(failover);
     this.world.promotions.push(promotion);
+    this.world.network.faults.end('demoted');
     this.lineage = [...this.lineage, promotion];
     this.of = undefined;
     this.#closeLink();
@@ -213,14 +237,14 @@ export class RedisNode extends Server {
   }
 
   #dropReplicas(): void {
-    for (const link of this.links) this.#toReplica(link, () => link.replica.#connect());
+    for (const link of this.links) this.#toReplica(link, () => link.replica.#connect(), true);
     this.links.clear();
   }
 
-  #toReplica(link: Link, run: () => void): void {
+  #toReplica(link: Link, run: () => void, isEnd = false): void {
     const { replica } = link;
     const delayMs = link.data.push(
-      () => replica.receive(() => replica.#link === link && run()),
+      () => (isEnd || !link.isBroken) && replica.receive(() => replica.#link === link && run()),
       replica.lagMs,
     );
     link.slowestMs = Math.max(link.slowestMs, delayMs);
@@ -245,6 +269,7 @@ export class RedisNode extends Server {
       acknowledgements,
       isOnline: false,
       acknowledged: 0,
+      heardAt: this.now,
       slowestMs: 0,
     };
     return this.#link;
@@ -280,7 +305,7 @@ export class RedisNode extends Server {
     const { name, list, lineage, offset, replicationId, links } = link.master;
     this.world.trace?.log(this.name, `is an online replica of ${name}`);
     Object.assign(this, { list: [...list], lineage, offset, replicationId });
-    Object.assign(link, { isOnline: true, acknowledged: offset });
+    Object.assign(link, { isOnline: true, acknowledged: offset, heardAt: this.now });
     links.add(link);
     link.master.#endWaits();
     this.#dropReplicas();
@@ -299,7 +324,7 @@ export class RedisNode extends Server {
     if (!link?.isOnline) return;
     link.acknowledgements.push(() =>
       link.master.receive(() => {
-        link.acknowledged = offset;
+        Object.assign(link, { acknowledged: offset, heardAt: this.now });
         link.master.#endWaits();
       }),
     );

@@ -1,6 +1,7 @@
 import type { ListedReplica, Vote } from '../../../src/guard/queries.ts';
 import type { Deployment } from './deployment.ts';
 import { Failover, selectReplica } from './failover.ts';
+import { affecting } from '../base/fault-log.ts';
 import type { Random } from '../base/random.ts';
 import { nodePort } from './redis-node.ts';
 import { encodePush } from '../base/resp.ts';
@@ -65,6 +66,10 @@ export class Sentinel extends Server {
 
   protected execute(connection: Connection, command: readonly string[]): string {
     return replyOfSentinel(this, connection, command);
+  }
+
+  override reaches(other: Server): boolean {
+    return other !== this.world.backup && super.reaches(other);
   }
 
   get isTilted(): boolean {
@@ -142,7 +147,7 @@ export class Sentinel extends Server {
   /** `SENTINEL RESET`. With `to`: `REMOVE` and `MONITOR`, which start at config epoch 0. */
   reset(to: string | undefined): void {
     if (this.state !== 'up') return;
-    this.hasFailed ||= this.failover !== undefined;
+    if (this.failover) this.world.network.faults.note(affecting(this.name));
     this.peers.clear();
     this.vote = undefined;
     if (to !== undefined) this.configEpoch = 0;
@@ -288,6 +293,7 @@ export class Sentinel extends Server {
     this.currentEpoch += 1;
     this.triedAt = this.now + this.world.random.between(0, this.world.timings.desyncMs);
     this.failover = new Failover(this, forced);
+    this.world.leaders.add(this.name);
     this.save();
     this.announce('+try-failover');
     if (this.watchedMaster.isDown) this.#askPeers();

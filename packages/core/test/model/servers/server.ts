@@ -1,18 +1,22 @@
 import type { NodeAddress } from '../../../src/address.ts';
 import type { Deployment } from './deployment.ts';
 import type { Failover } from './failover.ts';
+import { affecting } from '../base/fault-log.ts';
 import { client } from '../base/network.ts';
 
 /** A server's end of a connection from the client process. */
 export interface Connection {
   /** `reveals`: the client learns of this failover when it reads the text. */
   readonly send: (text: string, reveals?: Failover) => void;
-  readonly end: () => void;
+  /** A reset discards the replies that have not arrived. */
+  readonly end: (isReset: boolean) => void;
   readonly commands: string[][];
   isResp3: boolean;
   channels?: readonly string[];
   /** When the network last stopped dropping its packets. */
   readonly blockedUntil: () => number;
+  /** The writes that have run since the client last read from it. */
+  readonly unread: { readAt: number }[];
   /** The offset after its last write. */
   writeOffset: number;
   /** The `WAIT` that blocks it. */
@@ -29,8 +33,6 @@ export abstract class Server {
   since = 0;
   /** When the server last stopped replying. */
   silentSince = 0;
-  /** Whether it has ever crashed or frozen, or has forgotten a failover. */
-  hasFailed = false;
   ip: string;
   readonly connections: Set<Connection> = new Set<Connection>();
   /** The failover that this server leads. */
@@ -83,27 +85,33 @@ export abstract class Server {
   /** Returns the encoded reply, which is empty if the command blocks. */
   protected abstract execute(connection: Connection, command: readonly string[]): string;
 
-  close(connection: Connection): void {
-    if (this.connections.delete(connection)) connection.end();
+  close(connection: Connection, isReset = false): void {
+    if (this.connections.delete(connection)) connection.end(isReset);
   }
 
-  killClients(): void {
-    for (const connection of this.connections) this.close(connection);
+  killClients(isReset = false): void {
+    for (const connection of this.connections) this.close(connection, isReset);
   }
 
   /** Closes the connections of the client process, as a fault. */
   breakConnections(): void {
-    this.world.network.noteCut(client, this.name);
-    this.killClients();
+    this.world.network.faults.note(affecting(client, this.name));
+    this.killClients(this.world.random.oneIn(2));
   }
 
   crash(): void {
     if (this.state !== 'down') this.enter('down');
-    this.killClients();
+    this.killClients(this.world.random.oneIn(2));
   }
 
   freeze(): void {
     if (this.state === 'up') this.enter('frozen');
+  }
+
+  /** A fork or a slow command, which is no fault. */
+  pause(ms: number): void {
+    this.enter('frozen', false);
+    this.world.clock.after(ms, () => this.thaw());
   }
 
   thaw(): void {
@@ -117,9 +125,11 @@ export abstract class Server {
     this.restart();
   }
 
-  protected enter(state: Server['state']): void {
+  protected enter(state: Server['state'], isFault = state !== 'up'): void {
+    const { faults } = this.world.network;
     if (this.state === 'up') this.silentSince = this.now;
-    this.hasFailed = true;
+    faults.end(`server ${this.name}`);
+    if (isFault) faults.begin(`server ${this.name}`, affecting(this.name));
     this.state = state;
     this.since = this.now;
     for (const read of this.#unread.splice(0)) this.receive(read);

@@ -1,0 +1,169 @@
+import { client } from '../base/network.ts';
+import type { Write } from '../client/writer.ts';
+import type { Promotion, Run } from '../servers/redis-node.ts';
+import type { Simulation } from '../simulation.ts';
+
+/* The losses that the manual allows. Each exception covers only the writes near its fault. */
+
+/** "The replica is at most about 100 ms behind." */
+export const maxLagMs = 90;
+/** The resolver's longest backoff, and the time to connect. */
+export const reconnectMs = 1200;
+/** "About a second's worth if the connection hangs": `pingIntervalMs` + `commandTimeoutMs`, and a new connection. */
+const noticeMs = 1700;
+/** "Its connections time out, in about 2 s". */
+const outageMs = 2200;
+/** How long the reply check trusts a poll. */
+const unreadMs = 50;
+/** "A few": a poll of the candidate, on the slowest network. */
+const fewMs = 700;
+
+/** An acknowledged write that the final master lacks. */
+export interface Loss {
+  readonly simulation: Simulation;
+  readonly write: Write;
+  readonly repliedAt: number;
+  readonly run: Run;
+  /** The promotion through which the final master's data bypassed the write. */
+  readonly next: Promotion | undefined;
+  /** The promotion of the node that ran the write, if the final master's data has not come through it. */
+  readonly undone: Promotion | undefined;
+  /** Whether the write ran on the master that `next` replaced, and did so before the promotion. */
+  readonly isUnreplicated: boolean;
+  /** Whether the reference client would have lost it too. */
+  readonly isShared: boolean;
+}
+
+export interface Exception {
+  /** The start of its row in a table, or of its sentence. */
+  readonly row: string;
+  readonly allows: (loss: Loss) => boolean;
+}
+
+/** A replica that joins is not counted until the next poll of the master. `roleIntervalMs` has 20% jitter. */
+function hasNewReplica({ run, repliedAt, simulation }: Loss): boolean {
+  const pollMs = 1.3 * (simulation.history.options.roleIntervalMs ?? 1000);
+  return run.node.joinedAt.some((at) => at > run.at - pollMs && at < repliedAt);
+}
+
+/** Whether the master failed after the write. That can be a later master, which had the write but no replica yet. */
+function precedesCrash({ simulation: { world }, isUnreplicated, undone, run, next }: Loss): boolean {
+  const master = next?.failover?.master ?? '';
+  const isInherited = !undone && world.promotions.some(({ node, at }) => node.name === master && at > run.at);
+  return (isUnreplicated || isInherited) && world.network.faults.has(master, master, run.at, next?.at ?? 0);
+}
+
+function lagsBehind({ isUnreplicated, run, next }: Loss, minMs = maxLagMs): boolean {
+  return isUnreplicated && next !== undefined && Math.max(next.lagMs, next.at - run.at) > minMs;
+}
+
+/** Whether the reply came before the client knew of the failover. The first event may be unread for a short time. */
+function precedesFirstEvent({ simulation: { world }, repliedAt, run, next }: Loss): boolean {
+  if (!next?.failover) return false;
+  const { leader, startedAt, knownAt } = next.failover;
+  return repliedAt <= knownAt && run.readAt <= startedAt + world.network.maxLatencyMs(leader.name) + unreadMs;
+}
+
+/** Whether a fault came between the client and the leader of `next`, from just before its start until the reply. */
+function missesLeader({ simulation: { world }, next, repliedAt }: Loss): boolean {
+  if (!next?.failover) return false;
+  const { leader, startedAt } = next.failover;
+  return world.network.faults.has(client, leader.name, startedAt - reconnectMs, Math.max(repliedAt, next.at));
+}
+
+/** Whether the write ran on the old master, before the promotion or at most `ms` after it. Stalls do not count. */
+function ranWithin(ms: number, { run, next, simulation }: Loss): boolean {
+  if (next?.failover?.master !== run.node.name) return false;
+  const stops = simulation.process.stops.filter(({ from, to }) => from < run.at && to > next.at);
+  return run.at < stops.reduce((end, { from, to }) => end + to - from, next.at + ms);
+}
+
+/** Whether a partition separated the node from most sentinels, or had only just ended. */
+function isCutOff({ run: { node, at } }: Loss): boolean {
+  const { sentinels, network } = node.world;
+  const lost = sentinels.filter(({ name }) =>
+    network.faults.has(node.name, name, at - reconnectMs, at, 'network partition'),
+  );
+  return 2 * lost.length > sentinels.length;
+}
+
+/** Whether the connection survived an outage that the resolver cannot have noticed, or the resolver reconnected late. */
+function followsOutage(loss: Loss): boolean {
+  const { simulation, write, run, repliedAt } = loss;
+  const wasCutAt = (at: number): boolean =>
+    simulation.world.network.faults.has(client, run.node.name, at, at);
+  const isCovered = wasCutAt(run.blockedUntil - outageMs) && repliedAt < run.blockedUntil + holdMs(loss);
+  return write.calledAt <= run.blockedUntil + reconnectMs && missesLeader(loss) && !isCovered;
+}
+
+function holdMs({ simulation }: Loss): number {
+  const { hold } = simulation.history.options;
+  return hold === false ? -Infinity : (hold?.timeoutMs ?? 2000);
+}
+
+/** Whether an operator discarded the write, or had made a second master. */
+function isManual({ simulation: { world }, run, next, undone, isShared }: Loss): boolean {
+  const isNear = (at: number): boolean => at > run.at - fewMs && at < (next?.at ?? Infinity);
+  const isBypassed = next !== undefined && !next.failover && (isShared || run.at < next.at);
+  return isBypassed || (undone !== undefined && !undone.failover) || world.reconfiguredAt.some(isNear);
+}
+
+/** Those of `docs/durable.md`, which are the only ones for a durable write. */
+export const durableExceptions: readonly Exception[] = [
+  {
+    row: 'A new replica raises the number within a second',
+    allows: (loss) => !loss.undone && hasNewReplica(loss),
+  },
+  {
+    row: 'Once the candidate is marked as down',
+    allows: ({ run, next }) =>
+      next?.failover !== undefined && next.failover.startedAt < run.at && run.down.includes(next.node),
+  },
+];
+
+export const exceptions: readonly Exception[] = [
+  { row: 'The master crashes or hangs', allows: precedesCrash },
+  {
+    row: 'The replica is at most about 100 ms behind',
+    allows: (loss) => lagsBehind(loss) && precedesFirstEvent(loss),
+  },
+  {
+    row: 'Sentinel even promotes a replica that is still waiting for its first',
+    allows: ({ isUnreplicated, undone }) => isUnreplicated && undone !== undefined,
+  },
+  {
+    row: 'for about a second after a diskless full synchronization',
+    allows: (loss) => lagsBehind(loss) && loss.run.readAt < (loss.next?.at ?? 0) && hasNewReplica(loss),
+  },
+  {
+    row: 'The guarantee needs [ACL permissions]',
+    allows: (loss) =>
+      lagsBehind(loss, 0) &&
+      loss.simulation.world.setup.deniesWait === true &&
+      loss.run.readAt < (loss.next?.at ?? 0),
+  },
+  {
+    row: 'The option `hold` is not `false`',
+    allows: (loss) =>
+      loss.simulation.history.options.hold === false &&
+      (ranWithin(fewMs, loss) || loss.isShared || loss.undone !== undefined),
+  },
+  {
+    row: 'The resolver is connected to the leader',
+    allows: (loss) => missesLeader(loss) && ranWithin(noticeMs, loss),
+  },
+  { row: 'The client is cut off together with the master', allows: isCutOff },
+  { row: "The client's packets are dropped during a failover", allows: followsOutage },
+  {
+    row: 'If the leader or the promoted replica fails before the announcement',
+    allows: ({ undone, isShared }) => undone?.failover !== undefined && isShared,
+  },
+  {
+    row: 'It returns to the old master when such a hold expires',
+    allows: (loss) => {
+      const expiresAt = (loss.next?.failover?.startedAt ?? Infinity) + holdMs(loss);
+      return loss.isShared && (loss.repliedAt >= expiresAt || missesLeader(loss));
+    },
+  },
+  { row: 'Traffic also follows a master that becomes a replica', allows: isManual },
+];
