@@ -125,7 +125,7 @@ export abstract class Server {
     this.restart();
   }
 
-  protected enter(state: Server['state'], isFault = state !== 'up'): void {
+  protected enter(state: Server['state'], isFault: boolean = state !== 'up'): void {
     const { faults } = this.world.network;
     if (this.state === 'up') this.silentSince = this.now;
     faults.end(`server ${this.name}`);
