@@ -99,6 +99,7 @@ describe.each(clientSetups.filter((_, i) => isFullRun || i % 2 === 0))('with %s'
     expect(await store.get('a')).toBe(undefined);
     await eventually(async () => expect(await master.command('EXISTS', 'cache::a')).toBe(0));
     expect(await store.get('a')).toBe(undefined);
+    await until(() => store.stats.journal === 0);
   });
 
   it('deletes only the stale keys if the journal overflows', async () => {

@@ -38,7 +38,7 @@ async function startWith(library: Library): Promise<() => Promise<void>> {
   };
   const imports = [SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, ...options })];
   const { app } = await start([moduleOf({ imports, providers: [hook] })]);
-  const client = app.get<{ duplicate?(): object }>(getRedisToken());
+  const client = app.get<{ duplicate?(): { disconnect(): void } }>(getRedisToken());
   const duplicate = library.name === 'ioredis' ? client.duplicate?.() : undefined;
   if (duplicate) library.driver().onError(duplicate, () => {});
   return async () => {
@@ -50,6 +50,8 @@ async function startWith(library: Library): Promise<() => Promise<void>> {
     void unsubscribe(app.get(getRedisToken()));
     if (duplicate) void unsubscribe(duplicate);
     await app.close();
+    // Its connection to a frozen master would keep the process alive.
+    duplicate?.disconnect();
     const wasLogged = logger.all.some((line) => line.includes('A command failed during shutdown'));
     print(`${library.name}: closed, and logged ${wasLogged}`);
   };
