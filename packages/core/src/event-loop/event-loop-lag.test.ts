@@ -1,5 +1,5 @@
 import { stat } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { now } from '../clock.ts';
 import { registerDeferredWriter } from '../compat/deferred-writers.ts';
 import { scheduleHold } from './due-holds.ts';
@@ -127,4 +127,11 @@ test('deferred writers are paused after a stall, and not again before they have 
   expect(order.slice(0, 3)).toEqual(['pause', 'resume', 'written']);
   unregister();
   stopMonitoring();
+});
+
+test('the age of an event has no upper limit, because a reply can be older than any stall', async () => {
+  // A new copy has not polled yet.
+  vi.resetModules();
+  const { maxEventAgeMs } = await import('./event-loop-lag.ts');
+  expect(maxEventAgeMs()).toBe(Infinity);
 });

@@ -25,9 +25,6 @@ import { noteTimer, sampleStalls, stopSamplingStalls } from './stalls.ts';
 /** Less than `minTimeToPromotionMs` before the first event of a failover, and than half of `minTickMs` after it. */
 const maxLagMs = { usual: 90, duringFailover: 25 } as const;
 
-/** The upper limit for the estimated age of an event. All ages above one sentinel tick have the same effect. */
-const maxAgeMs = 10_000;
-
 const pauseMs = 2 * recentMs;
 
 /** `publishing`: this copy of the package also serves the other copies. */
@@ -108,7 +105,7 @@ export function isPromotionExpected(): boolean {
 
 /** An upper bound for how long ago the sentinel event that is being processed arrived. */
 export function maxEventAgeMs(): number {
-  return Math.min(now() - polledThrough(), maxAgeMs);
+  return now() - polledThrough();
 }
 
 /** How long the process has been busy without polling. 0 while there is no resolver. */
