@@ -312,12 +312,13 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     expect(report({}, [replica(A.host), replica(B.host, fields)]).undemoted).toEqual(is ? [B] : []);
   });
 
-  it.each<[true | undefined, Fields]>([
-    [true, { 'role-reported': 'master', 'master-port': '6379' }],
-    [undefined, { 'role-reported': 'master', 'master-port': '0' }],
-    [undefined, { 'role-reported': 'slave', 'master-port': '6379' }],
-  ])('tells a promoted replica from a former master: %s, %j', (is, fields) => {
-    expect(report({}, [replica(B.host, fields)]).replicas[0]?.isPromoted).toBe(is);
+  it.each<[string, Fields, (true | undefined)[]]>([
+    ['a promoted replica', { 'role-reported': 'master', 'master-port': '6379' }, [true, true]],
+    ['a former master', { 'role-reported': 'master', 'master-port': '0' }, [true, undefined]],
+    ['a replica', { 'role-reported': 'slave', 'master-port': '6379' }, [undefined, true]],
+  ])('reads the current and the earlier role of %s', (_, fields, expected) => {
+    const [node] = report({}, [replica(B.host, fields)]).replicas;
+    expect([node?.isMaster, node?.wasReplica]).toEqual(expected);
   });
 
   it('reads missing and non-numeric fields as zero', () => {

@@ -42,8 +42,10 @@ export interface ReportedReplica extends Replica {
   readonly isDown?: boolean;
   /** The sentinel has lost its connection to the node, or the node still reports the role `master`. */
   readonly isExcluded?: true;
-  /** It reports the role `master`, and the sentinel has seen it as a replica, unlike a former master. */
-  readonly isPromoted?: true;
+  /** It reports the role `master` to the sentinel. */
+  readonly isMaster?: true;
+  /** The sentinel has seen it as a replica. That is true of a promoted replica, but not of a former master. */
+  readonly wasReplica?: true;
 }
 
 /** The run ID that a sentinel read from a node's `INFO`, `infoAgeMs` ago. */
@@ -214,7 +216,8 @@ function replicaHealth(
     healthy: !isDown(row) && !flags.has('disconnected') && row.get('master-link-status') === 'ok',
     isDown: isDown(row),
     ...((flags.has('disconnected') || isMaster) && { isExcluded: true }),
-    ...(isMaster && toNumber(row.get('master-port')) > 0 && { isPromoted: true }),
+    ...(isMaster && { isMaster }),
+    ...(toNumber(row.get('master-port')) > 0 && { wasReplica: true }),
     masterLinkDownMs: toNumber(row.get('master-link-down-time')),
     offset,
     lagBytes: maxOffset - offset,
