@@ -30,6 +30,15 @@ test('a deadline fires on time in an otherwise idle process', async () => {
   expect(Number(tookMs)).toBeLessThan(nextMs / 2);
 });
 
+test('a time that has passed causes no warning', async () => {
+  const text = await run(`
+    import { after, deadline, wait } from './clock.ts';
+    process.on('warning', ({ name }) => name.startsWith('Timeout') && console.log(name));
+    for (const start of [after, deadline, wait]) start(-1, () => {});
+  `);
+  expect(text).toBe('');
+});
+
 test('a resolver works under jsdom, whose timers are numbers and which has no setImmediate()', async () => {
   const text = await run(`
     globalThis.setTimeout = globalThis.setInterval = () => 1;

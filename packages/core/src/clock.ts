@@ -34,15 +34,20 @@ export function immediate(run: () => void): NodeJS.Immediate {
   return setImmediate(run);
 }
 
+/** A time can have passed before its timer is set, and Node.js 22 and later warn of a negative delay. */
+function startTimer(delayMs: number, run: () => void): NodeJS.Timeout {
+  return setTimeout(run, Math.max(0, delayMs));
+}
+
 /** A `setTimeout()` that does not keep the process alive. Returns a function that cancels it. */
 export function after(delayMs: number, run: () => void): () => void {
-  const timer = setTimeout(run, delayMs).unref();
+  const timer = startTimer(delayMs, run).unref();
   return () => clearTimeout(timer);
 }
 
 /** Like {@link after}, but keeps the process alive. */
 export function wait(delayMs: number, run: () => void): void {
-  setTimeout(run, delayMs);
+  startTimer(delayMs, run);
 }
 
 /** A `setInterval()` that does not keep the process alive. Returns a function that cancels it. */
@@ -77,10 +82,10 @@ export function sleep(delayMs: number, signal: AbortSignal): Promise<void> {
  */
 export function deadline(delayMs: number, onExpired: () => void): () => void {
   let pending: NodeJS.Immediate | undefined;
-  const timer = setTimeout(() => {
+  const timer = startTimer(delayMs, () => {
     // Not unref'd: an idle process would not run it until something else wakes the event loop.
     pending = setImmediate(onExpired);
-  }, delayMs).unref();
+  }).unref();
   return () => {
     clearTimeout(timer);
     clearImmediate(pending);
