@@ -76,6 +76,10 @@ export interface FailoverStream extends Duplex, SocketMembers {
   setTimeout(timeoutMs: number, callback?: () => void): this;
   /** Like `destroy()`. */
   resetAndDestroy(): this;
+  /** As for a socket. It has no effect if Node.js lacks this method. */
+  setTypeOfService(tos: number): this;
+  /** The value that was set, or 0. */
+  getTypeOfService(): number;
   /** Does nothing: connections never use Nagle's algorithm. */
   setNoDelay(noDelay?: boolean): this;
 }
