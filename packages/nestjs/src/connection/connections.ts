@@ -99,10 +99,9 @@ export class Connections implements OnModuleInit, BeforeApplicationShutdown, OnA
    * Closes connections that have no master. Otherwise shutdown hooks that wait for Redis, such as BullMQ's,
    * would hang, and `onApplicationShutdown()` would never run.
    */
-  beforeApplicationShutdown(): void {
-    this.#stopDelaying ??= delayRejections((reason) =>
-      this.#connections.some((connection) => connection.handleRejection(reason)),
-    );
+  beforeApplicationShutdown(signal?: NodeJS.Signals): void {
+    const claim = (reason: unknown): boolean => this.#connections.some((one) => one.handleRejection(reason));
+    this.#stopDelaying ??= delayRejections(claim, signal);
     for (const connection of this.#connections) void connection.closeIfNoMaster();
   }
 

@@ -28,8 +28,11 @@ const own = Object.seal({ claims: new Set<Claim>(), listener: onRejection });
 const { claims, listener } = ((globalThis as { [key]?: typeof own })[key] ??= own);
 let hasFailed = false;
 
-/** Delays the exit for the unhandled rejections that `claim` accepts, until the returned function has resolved. */
-export function delayRejections(claim: Claim): () => Promise<void> {
+/**
+ * Delays the exit for the unhandled rejections that `claim` accepts, until the returned function has resolved.
+ * `signal` is the one that began the shutdown.
+ */
+export function delayRejections(claim: Claim, signal?: NodeJS.Signals): () => Promise<void> {
   if (rejectionMode() === 'throw') claims.add(claim);
   updateListener();
   return async () => {
@@ -37,6 +40,8 @@ export function delayRejections(claim: Claim): () => Promise<void> {
     await new Promise((resolve) => setImmediate(resolve));
     claims.delete(claim);
     updateListener();
+    // Nest now raises the signal again, so the process would end exactly as after a successful shutdown.
+    if (hasFailed && signal) process.prependOnceListener(signal, () => exitUnlessHandled(signal));
   };
 }
 
@@ -60,6 +65,11 @@ function onRejection(reason: unknown): void {
   // Set at exit, because `process.exit(0)` overwrites an earlier code.
   if (!hasFailed) process.once('exit', () => exitWith(reason));
   hasFailed = true;
+}
+
+function exitUnlessHandled(signal: NodeJS.Signals): void {
+  // oxlint-disable-next-line unicorn/no-process-exit -- without this listener, the signal would have ended the process
+  if (process.listenerCount(signal) === 0) process.exit();
 }
 
 function exitWith(reason: unknown): void {
