@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { isFullRun, runsAllOutages } from '@switchmaster/test-support/test-level';
 import { ChildApp } from '@switchmaster/test-support/child-app';
@@ -60,29 +61,30 @@ describe('the preload hook', () => {
   });
 });
 
-describe('under an ESM loader that supplies the source of CommonJS modules', () => {
-  const loader = ['--no-warnings', '--import', new URL('programs/source-loader.mjs', import.meta.url).href];
-  const yarn = ['--import', 'data:text/javascript,process.versions.pnp="3"'];
+test('the hooks load no library, so that a tracer that starts later sees its files', async () => {
+  const program = startProgram('loaded-libraries.cjs', ['--import', register, '--import', registerNodeRedis]);
+  expect(await program.nextMessage()).toEqual([]);
+  await program.end();
+});
 
-  test('ioredis follows the master', async () => {
-    const program = startProgram('writer-once.mjs', ['--require', register, ...loader]);
-    expect(await program.end()).toMatch(/^switchmaster: ioredis \S+ follows the master .*\n$/);
-  });
+describe.each([
+  ['ioredis', register, 'programs/writer-once.mjs'],
+  ['redis', registerNodeRedis, '../../node-redis/test/programs/connect-once.mjs'],
+])('%s under an ESM loader that supplies the source of CommonJS modules', (name, hook, path) => {
+  const loader = ['--no-warnings', '--import', new URL('programs/source-loader.mjs', import.meta.url).href];
+  const yarn = ['--require', fileURLToPath(new URL('programs/pnp.cjs', import.meta.url))];
 
   test.each([
-    ['follows the master', yarn, []],
-    ['was loaded without the hook', [], []],
-    ['follows the master', [], ['--require', 'redis']],
-  ])('node-redis %s (variant %#)', async (line, before, after) => {
-    const file = new URL('../../node-redis/test/programs/connect-once.mjs', import.meta.url);
-    const flags = [
-      ...before,
-      before.length > 0 ? '--import' : '--require',
-      registerNodeRedis,
-      ...after,
-      ...loader,
-    ];
-    const program = new ChildApp(file, { name: cluster.name, sentinelRootNodes: sentinels() }, flags);
+    ['follows the master', [...yarn, '--require', hook]],
+    ['was loaded without the hook', ['--require', hook]],
+    ['follows the master', ['--require', hook, '--require', name]],
+  ])('%s (variant %#)', async (line, flags) => {
+    const options = {
+      name: cluster.name,
+      [name === 'redis' ? 'sentinelRootNodes' : 'sentinels']: sentinels(),
+    };
+    const file = new URL(path, import.meta.url);
+    const program = new ChildApp(file, options, [...flags, ...loader], { LIBRARY: name });
     expect((await program.end()).trim().split('\n')).toEqual([expect.stringContaining(line)]);
   });
 });

@@ -10,12 +10,10 @@ export interface PreloadSettings {
   /** Writes each line once. Uses stderr, because another program may parse the application's stdout. */
   readonly log: (line: string) => void;
   /**
-   * Requires the application's copies of packages. The hook sees only `require()`, which Node.js bypasses if an ESM loader,
-   * such as Yarn's, supplies the source of CommonJS modules.
+   * Handles the copies of `packages` that a `require()` hook does not see. `patchLoaded` patches those in the module cache, and
+   * returns whether any needed it.
    */
-  readonly loadEarly: (names: readonly string[]) => void;
-  /** Warns later if the hook has missed a copy. `patchLoaded` patches the loaded copies, and returns whether any needed it. */
-  readonly warnIfMissed: (name: string, patchLoaded: () => boolean) => void;
+  readonly patchUnseen: (packages: readonly [string, ...string[]], patchLoaded: () => boolean) => void;
 }
 
 /** Reads `SWITCHMASTER_REGISTER`: `off` disables a preload hook, and `quiet` its log lines. */
@@ -28,23 +26,39 @@ export function preloadSettings(): PreloadSettings {
     logged.add(line);
     process.stderr.write(`switchmaster: ${line}\n`);
   };
-  const warnIfMissed = (name: string, patchLoaded: () => boolean): void => {
-    const warning = `${name} was loaded without the hook, probably by an ESM loader, so its clients so far can lose writes. Add \`--require ${name}\` after the hook.`;
+  const patchUnseen: PreloadSettings['patchUnseen'] = (packages, patchLoaded) => {
+    loadFromYarn(packages);
+    patchLoaded();
+    const warning = `${packages[0]} was loaded without the hook, probably by an ESM loader, so its clients so far can lose writes. Add \`--require ${packages[0]}\` after the hook.`;
     const check = (): void => void (patchLoaded() && log(warning));
     setTimeout(check, missedAfterMs).unref();
     process.once('exit', check);
   };
-  return { isEnabled: !['off', '0', 'false', 'no'].includes(setting), log, loadEarly, warnIfMissed };
+  return { isEnabled: !['off', '0', 'false', 'no'].includes(setting), log, patchUnseen };
 }
 
-function loadEarly(names: readonly string[]): void {
+/** See https://yarnpkg.com/advanced/pnpapi. */
+interface PnpApi {
+  getAllLocators(): readonly { readonly name: string }[];
+  getPackageInformation(locator: object): { readonly packageLocation: string };
+}
+
+/**
+ * Under Plug'n'Play, Yarn's ESM loader can supply the source of CommonJS modules, and Node.js then bypasses `require()`.
+ * Nothing is loaded early elsewhere, because a tracer that starts later must see the library's files being loaded.
+ */
+function loadFromYarn(packages: readonly string[]): void {
+  if (!process.versions['pnp']) return;
+  const { createRequire } = process.getBuiltinModule('node:module');
   for (const from of [process.argv[1] ?? '', `${process.cwd()}/`])
-    for (const name of names)
-      try {
-        process.getBuiltinModule('node:module').createRequire(from)(name);
-      } catch {
-        // The application may not depend on this package. If it does, its own import reports the error.
-      }
+    try {
+      const load = createRequire(from);
+      const api = load('pnpapi') as PnpApi;
+      for (const locator of api.getAllLocators())
+        if (packages.includes(locator.name)) load(api.getPackageInformation(locator).packageLocation);
+    } catch {
+      // The path may be outside the project. A copy that is missed causes a warning.
+    }
 }
 
 /** Logs each command that a server denies, because an application with a hook has no resolver to listen to. */

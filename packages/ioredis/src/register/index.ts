@@ -17,7 +17,7 @@ const unusedWarning =
   'no client was created from the class passed to register(). A bundler such as Next.js may have included a second ' +
   'copy of ioredis. Call register() in the file that creates the clients.';
 
-const { isEnabled, log, loadEarly, warnIfMissed } = preloadSettings();
+const { isEnabled, log, patchUnseen } = preloadSettings();
 
 /**
  * Applies the preload hook to one client class. Use it for a bundled ioredis, which the hook cannot see.
@@ -34,11 +34,7 @@ export function register(Redis: object): void {
 }
 
 if (isEnabled) {
-  // Each of these flags may add an ESM loader.
-  const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
-  if (process.versions['pnp'] || /--(import|(experimental-)?loader)\b/.test(flags))
-    loadEarly(['ioredis', 'iovalkey']);
-  patchLoaded();
+  patchUnseen(['ioredis', 'iovalkey'], patchLoaded);
   logRestrictions(log);
   // With `internals`, the hook sees the module with the class however the library is loaded.
   // oxlint-disable-next-line no-new
@@ -47,7 +43,6 @@ if (isEnabled) {
     if (Class) patchClass(Class, libraryIn(folder), log);
     return exports;
   });
-  warnIfMissed('ioredis', patchLoaded);
 }
 
 function patchLoaded(): boolean {

@@ -12,7 +12,7 @@ import { isSentinelClass, sentinelFile } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { patchClass } from './hook.ts';
 
-const { isEnabled, log, loadEarly, warnIfMissed } = preloadSettings();
+const { isEnabled, log, patchUnseen } = preloadSettings();
 // A bundle may lack `import.meta.url`, and its banner may declare any ordinary name for `node:module`.
 const load = switchmasterNodeModule.createRequire(process.execPath);
 
@@ -40,16 +40,13 @@ export function register(redis: object): void {
 if (isEnabled) {
   if (Number.parseInt(process.versions.node, 10) < 20)
     throw new Error(`@switchmaster/node-redis needs Node.js 20.19 or later, but this is ${process.version}.`);
-  // Not for other loaders, because tracers must see the files of node-redis being loaded, and may start later.
-  if (process.versions['pnp']) loadEarly(['redis', '@redis/client']);
-  patchLoaded();
+  patchUnseen(['redis', '@redis/client'], patchLoaded);
   logRestrictions(log);
   // oxlint-disable-next-line no-new
   new Hook(['@redis/client'], { internals: true }, (exports, file, folder) => {
     if (folder) onLoad(exports, file, folder);
     return exports;
   });
-  warnIfMissed('redis', patchLoaded);
 }
 
 function patchLoaded(): boolean {
