@@ -243,7 +243,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     what: 'a master that returns gets the queue before any sentinel has replied',
-    breaks: 'traffic survives',
+    breaks: 'no write is lost',
     kind: 'partition',
     subject: withStep((before, observation, now) =>
       step(
@@ -255,7 +255,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     what: 'a replaced master is used again once the sentinels are lost',
-    breaks: 'traffic survives',
+    breaks: 'no write is lost',
     kind: 'partition',
     subject: withStep((before, observation, now) => {
       const holdCauses = before.holdCauses.filter(({ kind }) => kind !== 'replaced');
@@ -306,10 +306,7 @@ export const mutants: readonly Mutant[] = [
     kind: 'interrupted',
     subject: rewritingObservations((observation) => {
       if (observation.type !== 'report') return observation;
-      const replicas = observation.report.replicas.map((one) => ({
-        ...one,
-        healthy: one.healthy && !one.isExcluded,
-      }));
+      const replicas = observation.report.replicas.filter(({ isExcluded }) => !isExcluded);
       return { ...observation, report: { ...observation.report, replicas } };
     }),
   },
