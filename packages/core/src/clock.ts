@@ -34,7 +34,7 @@ export function immediate(run: () => void): NodeJS.Immediate {
   return setImmediate(run);
 }
 
-/** A time can have passed before its timer is set, and Node.js 22 and later warn of a negative delay. */
+/** A time can have passed before its timer is set, and newer versions of Node.js warn of a negative delay. */
 function startTimer(delayMs: number, run: () => void): NodeJS.Timeout {
   return setTimeout(run, Math.max(0, delayMs));
 }
