@@ -3,7 +3,7 @@ import { isCutOff } from '../topology/master/master-outage.ts';
 import type { Topology } from '../topology/state/topology.ts';
 
 /*
- * A resolver that has lost the master and every sentinel would miss a whole failover. A client's connection can survive
+ * A resolver that has lost the master and most sentinels can miss a whole failover. A client's connection can survive
  * that outage and resume first, so replicas must confirm its writes. The resolver may be unable to reconnect, as at
  * `maxclients`, so this ends `hold.timeoutMs` after the first reply. The timeout runs once per outage.
  */

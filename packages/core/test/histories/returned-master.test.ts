@@ -241,9 +241,10 @@ const allLost = threeSentinels.map((one) => lost(one));
 test.each<[string, History, boolean]>([
   ['without the master and every sentinel', [...outage, [200, ...allLost]], true],
   ['while only the master is back', cutOff, true],
-  ['once a sentinel has reported', [...cutOff, [3100, connected('s1'), reports('s1', A)]], false],
+  ['once a sentinel has confirmed the master', [...cutOff, [3100, connected('s1'), reports('s1', A)]], false],
   ['once the hold for the sentinels has expired', [...cutOff, [5000, tick]], false],
-  ['with a sentinel', [...outage, [200, lost('s1'), lost('s2')]], false],
+  ['with a minority of the sentinels', [...outage, [200, lost('s1'), lost('s2')]], true],
+  ['with a majority', [...outage, [200, lost('s1')]], false],
   ['with the master', [...settled, [200, ...allLost]], false],
 ])('whether the resolver is cut off: %s', (_, history, expected) => {
   expect(isCutOff(runHistory(history).end)).toBe(expected);
