@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, startFakeSentinel } from '@switchmaster/testing';
 import { connect } from 'node:net';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { createFailoverStream } from '../src/index.ts';
 import { addressOnly, assertNoLeaks, fastResolver, startFakes } from './support.ts';
 
@@ -43,4 +43,22 @@ it('a connected stream warns once in each outage in which its commands wait', as
     fakes.master.resume();
     await eventually(() => expect([resolver.diagnose(), stream.pending]).toEqual([undefined, 0]));
   }
+});
+
+it('a closed stream stops watching the resolver, even if its last reply is never read', async () => {
+  await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+  await using resolver = fastResolver({ sentinels: cluster.sentinels.map(addressOnly) });
+  await resolver.master();
+  const on = resolver.on.bind(resolver);
+  const listeners = new Set<unknown>();
+  vi.spyOn(resolver, 'on').mockImplementation((event, listener) => {
+    const unsubscribe = on(event, listener);
+    if (event === 'topology') listeners.add(listener);
+    return () => (listeners.delete(listener), unsubscribe());
+  });
+  const stream = createFailoverStream(resolver);
+  onTestFinished(() => void stream.destroy());
+  expect(listeners.size).toBeGreaterThan(0);
+  stream.end('PING\r\n');
+  await eventually(() => expect([stream.readableLength > 0, listeners.size]).toEqual([true, 0]));
 });

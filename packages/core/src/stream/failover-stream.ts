@@ -302,6 +302,8 @@ class EngineStream extends SocketLike implements FailoverStream {
 
   /** Like a socket, the stream emits `error` for a reset, and only `end` for an orderly close. */
   #closed(error: Error | undefined, isLoss: boolean): void {
+    // A stream with unread replies is not destroyed, and the resolver must not retain it.
+    this.#stopWatching?.();
     if (isLoss) this.lostBy = error;
     const reported = isLoss ? (error?.cause as Error | undefined) : error;
     Reflect.set(this, 'writable', false);
