@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '@switchmaster/testing';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   createClientFactory,
   type CallFailure,
@@ -416,6 +417,19 @@ describe('the result of a call', () => {
     await fixture.clients.close();
     await fixture.resolver.close();
     expect(await result).toBe('OK');
+  });
+
+  it.each([0, Infinity])('is awaited by close() with a masterTimeoutMs of %d', async (masterTimeoutMs) => {
+    const pending = new PendingCall<string>();
+    const close = (): Promise<void> => sleep(100, 'OK').then(pending.resolve);
+    await using fixture = await createFixture({ close, masterTimeoutMs });
+    await fixture.clients.get();
+    let result: string | undefined;
+    const call = vi.fn<() => Promise<string>>(async () => (result = await pending.result));
+    const outcome = fixture.clients.run(call);
+    await eventually(() => expect(call).toHaveBeenCalled());
+    await fixture.clients.close();
+    expect([result, await outcome]).toEqual(['OK', 'OK']);
   });
 });
 

@@ -1,4 +1,4 @@
-import { keepProcessAlive } from '../clock.ts';
+import { keepProcessAlive, maxTimeoutMs } from '../clock.ts';
 import { allowsReads } from '../cross-copy.ts';
 import { SwitchmasterError, toSentence } from '../errors.ts';
 import type { Resolver } from '../resolver/resolver.ts';
@@ -93,7 +93,10 @@ function settingsOf<Client>(options: ClientFactoryOptions<Client>): FactorySetti
   if (typeof create !== 'function') throw invalid('create', 'a function', kindOf(create));
   // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option names.
   const { diagnose, mostPending, patienceMs } = options;
-  const masterTimeoutMs = options.masterTimeoutMs ?? patienceMs ?? defaultMasterTimeoutMs;
+  const masterTimeoutMs = Math.min(
+    options.masterTimeoutMs ?? patienceMs ?? defaultMasterTimeoutMs,
+    maxTimeoutMs,
+  );
   return {
     create: options.create,
     close: (client) => options.close(client),

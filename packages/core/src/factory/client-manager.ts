@@ -109,7 +109,7 @@ export class ClientManager<Client> {
     try {
       const closed = Promise.resolve(this.#settings.close(await handle.client));
       // A `close` that waits for the replies of a hung master never settles.
-      await atMost(this.#settings.masterTimeoutMs, closed).finally(keepProcessAlive());
+      await atMost(this.#settings.resultTimeoutMs, closed).finally(keepProcessAlive());
     } catch {
       // The client is no longer used either way.
     }

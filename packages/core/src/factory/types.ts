@@ -12,7 +12,10 @@ export interface ClientFactoryOptions<Client> {
     address: NodeAddress,
     connectionOptions: () => Promise<NodeConnectionOptions>,
   ) => Client | Promise<Client>;
-  /** Closes a client that is no longer used. It is awaited for at most `masterTimeoutMs`, and its errors are ignored. */
+  /**
+   * Closes a client that is no longer used. It is awaited for at most `masterTimeoutMs`, or 3 s if that is longer. Its errors
+   * are ignored.
+   */
   readonly close: (client: Client) => unknown;
   /**
    * Tells the factory whether an error from a call or from `create` points to a problem with the master. Return
@@ -36,7 +39,7 @@ export interface FactorySettings<Client> extends Pick<ClientFactoryOptions<Clien
   readonly classifyError: (error: unknown) => CallFailure | undefined;
   readonly maxPending: number;
   readonly masterTimeoutMs: number;
-  /** How long a result waits for the outcome of a failover. */
+  /** How long a result waits for the outcome of a failover, or for its client to close. */
   readonly resultTimeoutMs: number;
 }
 
