@@ -28,6 +28,8 @@ export interface Search {
   readonly shrink?: boolean;
   /** Ignores the violations of other invariants. */
   readonly only?: Invariant;
+  /** Replaces these fields of each history. */
+  readonly fixed?: object | undefined;
 }
 
 interface Definition {
@@ -85,15 +87,18 @@ export const kinds: Readonly<Record<Kind, Definition>> = {
 /** Runs random histories until an invariant is violated. */
 export async function search(
   kind: Kind,
-  { runs, seed, path, subject = realSubject, shrink = true, only }: Search,
+  { runs, seed, path, subject = realSubject, shrink = true, only, fixed }: Search,
 ): Promise<SearchResult> {
   const { histories: arbitrary, run } = kinds[kind];
   const counts: Record<string, number> = {};
-  const property = fc.asyncProperty(arbitrary, async (history) => {
-    const { violation, remarks = [] } = await run(history, { subject, withTrace: false });
-    for (const remark of remarks) counts[remark] = (counts[remark] ?? 0) + 1;
-    return !violation?.message.startsWith(only ?? '');
-  });
+  const property = fc.asyncProperty(
+    arbitrary.map((one) => ({ ...(one as object), ...fixed })),
+    async (history) => {
+      const { violation, remarks = [] } = await run(history, { subject, withTrace: false });
+      for (const remark of remarks) counts[remark] = (counts[remark] ?? 0) + 1;
+      return !violation?.message.startsWith(only ?? '');
+    },
+  );
   const extent =
     path === undefined ? { numRuns: runs, endOnFailure: !shrink } : { path, numRuns: 1, endOnFailure: true };
   const { numRuns, counterexample, counterexamplePath } = await fc.check(property, { seed, ...extent });

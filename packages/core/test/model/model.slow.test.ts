@@ -35,8 +35,15 @@ describe('the model', { timeout: 240_000 }, () => {
     }
   });
 
-  test.each(mutants)('detects that $what', async ({ breaks, subject, kind = 'sentinel' }) => {
-    const { failure } = await search(kind, { runs: 2000, seed: 2, subject, shrink: false, only: breaks });
+  test.each(mutants)('detects that $what', async ({ breaks, subject, kind = 'sentinel', fixed }) => {
+    const { failure } = await search(kind, {
+      runs: 2000,
+      seed: 2,
+      subject,
+      shrink: false,
+      only: breaks,
+      fixed,
+    });
     expect(failure?.violation?.message).toContain(`${breaks}: `);
   });
 

@@ -13,6 +13,8 @@ export interface Mutant {
   readonly subject: Subject;
   /** The only kind of history that detects it. */
   readonly kind?: Kind;
+  /** Narrows a search that would take long. */
+  readonly fixed?: object;
 }
 
 const { step, Followers, outcomesOf } = realSubject;
@@ -304,6 +306,7 @@ export const mutants: readonly Mutant[] = [
     what: 'a promoted replica is not counted once its leader is cut off',
     breaks: 'no write is lost',
     kind: 'interrupted',
+    fixed: { cause: 'planned', target: 'leader', fault: 'isolate', faultAtMs: 200 },
     subject: rewritingObservations((observation) => {
       if (observation.type !== 'report') return observation;
       const replicas = observation.report.replicas.filter(({ isExcluded }) => !isExcluded);

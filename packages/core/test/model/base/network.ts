@@ -102,6 +102,7 @@ const retransmitMs = 60;
 export class Stream {
   /** When the last packets that had been dropped were retransmitted. */
   blockedUntil: number = -Infinity;
+  isPaused?: () => boolean;
   readonly #clock: VirtualClock;
   readonly #network: Network;
   readonly #from: string;
@@ -137,7 +138,8 @@ export class Stream {
 
   #deliver(): void {
     if (this.#closed) return;
-    if (this.#network.isOpen(this.#from, this.#to))
+    if (this.isPaused?.()) this.#clock.after(retransmitMs, () => this.#deliver());
+    else if (this.#network.isOpen(this.#from, this.#to))
       while (this.#blocked.length > 0) this.#blocked.shift()?.();
     else this.#clock.at((this.blockedUntil = this.#clock.now + retransmitMs), () => this.#deliver());
   }

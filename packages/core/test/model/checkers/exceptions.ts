@@ -101,11 +101,22 @@ function holdMs({ simulation }: Loss): number {
   return hold === false ? -Infinity : (hold?.timeoutMs ?? 2000);
 }
 
+function followsExpiredHold(loss: Loss): boolean {
+  const { simulation, run, repliedAt } = loss;
+  const later = simulation.world.promotions.filter((one) => !run.lineage.includes(one));
+  return later.some(
+    ({ failover }) => failover?.master === run.node.name && repliedAt >= failover.startedAt + holdMs(loss),
+  );
+}
+
 /** Whether an operator discarded the write, or had made a second master. */
 function isManual({ simulation: { world }, run, next, undone, isShared }: Loss): boolean {
   const isNear = (at: number): boolean => at > run.at - fewMs && at < (next?.at ?? Infinity);
   const isBypassed = next !== undefined && !next.failover && (isShared || run.at < next.at);
-  return isBypassed || (undone !== undefined && !undone.failover) || world.reconfiguredAt.some(isNear);
+  const own = run.lineage.at(-1);
+  const isSecond =
+    own !== undefined && !own.failover && (own === undone || next?.failover?.master !== run.node.name);
+  return isBypassed || isSecond || world.reconfiguredAt.some(isNear);
 }
 
 /** Those of `docs/durable.md`, which are the only ones for a durable write. */
@@ -118,6 +129,13 @@ export const durableExceptions: readonly Exception[] = [
     row: 'Once the candidate is marked as down',
     allows: ({ run, next }) =>
       next?.failover !== undefined && next.failover.startedAt < run.at && run.down.includes(next.node),
+  },
+  {
+    row: 'A former master counts only once it is a replica',
+    allows: ({ simulation: { world }, undone, run }) =>
+      world.failovers.some(
+        (one) => one.master === run.node.name && one.candidate === undone?.failover?.master,
+      ),
   },
 ];
 
@@ -160,10 +178,7 @@ export const exceptions: readonly Exception[] = [
   },
   {
     row: 'It returns to the old master when such a hold expires',
-    allows: (loss) => {
-      const expiresAt = (loss.next?.failover?.startedAt ?? Infinity) + holdMs(loss);
-      return loss.isShared && (loss.repliedAt >= expiresAt || missesLeader(loss));
-    },
+    allows: (loss) => loss.isShared && (followsExpiredHold(loss) || missesLeader(loss)),
   },
   { row: 'Traffic also follows a master that becomes a replica', allows: isManual },
 ];

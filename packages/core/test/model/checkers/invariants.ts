@@ -269,6 +269,9 @@ export class InvariantChecker {
         type === 'move' || (type === 'release' && !('reason' in change && change.reason === 'deadline')),
     );
     if (isOver) this.#heldSince.clear();
+    // A cause can end early while another one keeps the hold.
+    const { id: last = '', until = 0 } = before.hold ?? {};
+    if (now < until && after.holdCauses.every(({ id }) => id !== last)) this.#heldSince.delete(last);
     // A second demotion of a master that had recovered is a new cause.
     if (after.verified) this.#heldSince.delete(`demoted ${after.master ? addressKey(after.master) : ''}`);
     if (hold === undefined) return;

@@ -85,10 +85,16 @@ function checkEarlyMove(losses: readonly Loss[]): void {
 }
 
 /** Whether a node or a leader had a fault near the write, or the sentinels were divided. Other sentinels do not matter. */
-function isInterrupted({ world }: Simulation, { calledAt, repliedAt = Infinity }: Write): boolean {
+function isInterrupted({ world }: Simulation, { writer, calledAt, repliedAt = Infinity }: Write): boolean {
   const { nodes, promotions, network, reconfiguredAt } = world;
-  const names = [client, ...nodes.map(({ name }) => name), ...world.leaders];
-  const from = calledAt - reconnectMs;
+  const names = [
+    client,
+    ...nodes.map(({ name }) => name),
+    ...world.failovers.map(({ leader }) => leader.name),
+  ];
+  // A write shares the fate of those with which it was queued.
+  const oldest = writer.writes.find((one) => (one.repliedAt ?? Infinity) >= calledAt);
+  const from = (oldest?.calledAt ?? calledAt) - reconnectMs;
   return (
     reconfiguredAt.some((at) => at < repliedAt) ||
     names.some((one) => names.some((other) => network.faults.has(one, other, from, repliedAt))) ||
@@ -139,8 +145,11 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   if (run.wasUnread && write.calledAt < knownAt) return true;
   if (kind === 'stream') return stops.length > 0 && (write.calledAt < knownAt || run.at > next.at);
   // The other clients need an offset from a later poll of the master, which the candidate must reach too.
+  const hasPaused = run.node.silentSince > run.at && run.node.silentSince < next.at;
   return (
-    stops.length > 0 || run.at + 4 * world.network.maxLatencyMs(run.node.name) + pollMs + next.lagMs > next.at
+    hasPaused ||
+    stops.length > 0 ||
+    run.at + 4 * world.network.maxLatencyMs(run.node.name) + pollMs + next.lagMs > next.at
   );
 }
 

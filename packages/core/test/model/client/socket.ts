@@ -48,6 +48,7 @@ export class Socket extends Duplex implements Pollable {
     this.#options = options;
     this.#up = network.stream(client, server.name);
     this.#down = network.stream(server.name, client);
+    this.#down.isPaused = () => server.isHung;
     this.#label = `${server.name}#${++server.world.socketCount}`;
     this.remoteAddress = server.ip;
     this.remotePort = server.address.port;

@@ -6,7 +6,7 @@ import type { Failover } from '../servers/failover.ts';
 import { client } from '../base/network.ts';
 import type { BaseHistory, Script, Simulation } from '../simulation.ts';
 
-const causes = ['planned', 'planned', 'crash', 'guarded crash', 'hang'] as const;
+const causes = ['planned', 'planned', 'crash', 'guarded crash', 'hang', 'split', 'lost reply'] as const;
 const targets = ['leader', 'leader', 'candidate', 'master', 'bystander'] as const;
 const faults = ['crash', 'freeze', 'isolate', 'cut from the candidate', 'cut from the client'] as const;
 
@@ -39,6 +39,7 @@ export const interruptedHistories: fc.Arbitrary<InterruptedHistory> = fc.record(
 
 export const partitionHistories: fc.Arbitrary<InterruptedHistory> = interruptedHistories.map((history) => ({
   ...history,
+  cause: history.cause === 'split' || history.cause === 'lost reply' ? 'planned' : history.cause,
   target: 'client',
 }));
 
@@ -58,11 +59,12 @@ export function* interruptedScript(simulation: Simulation, history: InterruptedH
     faultsEndAt = Math.max(faultsEndAt, clock.now + history.faultAtMs + history.faultMs);
   };
   world.observer = { chosen, promoted: () => {} };
-  clock.after(causeAtMs, () => causeFailover(world, history));
+  const cause = (): void => causeFailover(world, history);
+  clock.after(causeAtMs, () => (history.startMs < 0 ? world.node('A').afterWrite.push(cause) : cause()));
   simulation.startReferenceClient();
   yield causeAtMs + history.startMs;
   simulation.startApplication();
-  yield* simulation.until(() => clock.now > Math.max(faultsEndAt, causeAtMs + 500), Infinity);
+  yield* simulation.until(() => clock.now > Math.max(faultsEndAt, causeAtMs + 700), Infinity);
   yield* simulation.finish(() => world.agreedMaster());
 }
 
@@ -71,10 +73,20 @@ function causeFailover(world: Deployment, { cause, outageMs }: InterruptedHistor
   const force = (): void => world.random.pick(world.sentinels)?.forceFailover();
   world.trace?.log('fault', cause);
   if (cause === 'planned') return force();
-  if (cause === 'hang') master.freeze();
+  if (cause === 'lost reply') {
+    world.network.cut(client, master.name);
+    world.clock.after(
+      world.random.between(100, 300),
+      () => (master.breakConnections(), world.network.heal()),
+    );
+    return force();
+  }
+  if (cause === 'split') world.network.partition([client, 'A', 'B', 's1']);
+  else if (cause === 'hang') master.freeze();
   else master.crash();
+  master.isHung = cause === 'hang';
   if (cause === 'guarded crash') world.clock.after(250, force);
-  world.clock.after(outageMs, () => master.revive());
+  world.clock.after(outageMs, () => (cause === 'split' ? world.network.heal() : master.revive()));
 }
 
 function interrupt(

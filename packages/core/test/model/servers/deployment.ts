@@ -55,8 +55,7 @@ export class Deployment {
   readonly timings: Timings;
   readonly quorum = 2;
   readonly promotions: Promotion[] = [];
-  /** The sentinels that have begun a failover. */
-  readonly leaders: Set<string> = new Set<string>();
+  readonly failovers: Failover[] = [];
   /** When an operator or an outdated configuration file changed a server's role or master. */
   readonly reconfiguredAt: number[] = [];
   socketCount = 0;

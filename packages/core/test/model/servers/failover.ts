@@ -1,5 +1,6 @@
 import type { Vote } from '../../../src/guard/queries.ts';
 import { majorityOf } from '../../../src/topology/state/consensus.ts';
+import { affecting } from '../base/fault-log.ts';
 import type { Sentinel } from './sentinel.ts';
 
 type State = 'wait_start' | 'select_slave' | 'send_slaveof_noone' | 'wait_promotion' | 'reconf_slaves';
@@ -89,10 +90,13 @@ export class Failover {
   #select(): void {
     this.candidate = selectReplica(this.leader) ?? '';
     if (!this.candidate) return this.#abort('-failover-abort-no-good-slave');
+    const { world } = this.leader;
+    // A former master that has not been demoted is no replica.
+    if (world.node(this.candidate).isMaster) world.network.faults.note(affecting(this.candidate));
     this.#enter('send_slaveof_noone');
     this.leader.announce('+selected-slave', this.candidate);
     this.leader.announce('+failover-state-send-slaveof-noone', this.candidate);
-    this.leader.world.observer?.chosen(this);
+    world.observer?.chosen(this);
   }
 
   #promote(): void {

@@ -78,6 +78,8 @@ export class RedisNode extends Server {
   /** When replicas came online. */
   readonly joinedAt: number[] = [];
   readonly runs: Run[] = [];
+  /** Called once, while the reply to the next write is in flight. */
+  readonly afterWrite: (() => void)[] = [];
   /** The periods in which the process was down. `to` is `Infinity` until the restart. */
   readonly downtimes: { readonly from: number; to: number }[] = [];
   #link: Link | undefined;
@@ -135,6 +137,7 @@ export class RedisNode extends Server {
     };
     this.runs.push(run);
     connection.unread.push(run);
+    for (const act of this.afterWrite.splice(0)) this.world.clock.after(0, act);
     return `${reply}\r\n`;
   }
 

@@ -293,7 +293,7 @@ export class Sentinel extends Server {
     this.currentEpoch += 1;
     this.triedAt = this.now + this.world.random.between(0, this.world.timings.desyncMs);
     this.failover = new Failover(this, forced);
-    this.world.leaders.add(this.name);
+    this.world.failovers.push(this.failover);
     this.save();
     this.announce('+try-failover');
     if (this.watchedMaster.isDown) this.#askPeers();

@@ -33,6 +33,8 @@ export abstract class Server {
   since = 0;
   /** When the server last stopped replying. */
   silentSince = 0;
+  /** Whether it has frozen before it could send its last replies. */
+  isHung = false;
   ip: string;
   readonly connections: Set<Connection> = new Set<Connection>();
   /** The failover that this server leads. */
@@ -131,6 +133,7 @@ export abstract class Server {
     faults.end(`server ${this.name}`);
     if (isFault) faults.begin(`server ${this.name}`, affecting(this.name));
     this.state = state;
+    this.isHung = false;
     this.since = this.now;
     for (const read of this.#unread.splice(0)) this.receive(read);
   }
