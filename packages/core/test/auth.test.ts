@@ -1,5 +1,6 @@
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { Program } from '@switchmaster/test-support/program';
+import { hidesUnknownCommands } from '@switchmaster/test-support/server-version';
 import { allowWarning } from '@switchmaster/test-support/warnings';
 import {
   connectRedis,
@@ -341,6 +342,7 @@ it.each([undefined, 'wrong'])(
       sentinels: [addressOnly(await cluster.master())],
       sentinel: { password },
     });
-    await expect(resolver.master(within(20_000))).rejects.toThrow('is a Redis node, not a sentinel');
+    const problem = hidesUnknownCommands ? 'Check `sentinel.username`' : 'is a Redis node, not a sentinel';
+    await expect(resolver.master(within(20_000))).rejects.toThrow(problem);
   },
 );

@@ -53,7 +53,10 @@ async function withConnected(
   expect(resolver.topology).toMatchObject({ phase: 'following', master: addressOnly(fakes.master) });
   fakes.announce(fakes.replica, fakes.sentinels.slice(1));
   fakes.replica.promote();
-  await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(fakes.replica)));
+  // Hundreds of listed servers take seconds of CPU time.
+  await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(fakes.replica)), {
+    timeoutMs: 45_000,
+  });
 }
 
 describe('a connected sentinel that', () => {

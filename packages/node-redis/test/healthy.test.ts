@@ -57,6 +57,8 @@ describe.each(libraries)('%s: without a failover', (_, library) => {
       expect(Number(/ qbuf=(\d+)/.exec(info)?.[1])).toBeGreaterThan(2_000_000);
     });
     await master.command('CLIENT', 'UNPAUSE');
+    // Valkey 9.1 runs the rest of a paused client's input only when more arrives.
+    await client.ping();
     expect(new Set(await replies)).toEqual(new Set(['OK']));
   });
 });
