@@ -160,7 +160,10 @@ export class Simulation {
     const master = (): RedisNode | undefined => world.nodes.find(({ name }) => name === findMaster());
     const isDone = (node = master()): boolean => node !== undefined && this.hasResumed(node, since);
     for (const node of world.nodes) node.lagMs = 0;
-    if (!(yield* this.until(isDone, maxRecoveryMs)) && !master()) world.repair();
+    // A reset can make the sentinels forget the only replica.
+    const isStuck = (node = master()): boolean =>
+      !node || (world.setup.wantsReplicas && node.online.length === 0);
+    if (!(yield* this.until(isDone, maxRecoveryMs)) && isStuck()) world.repair();
     if (!(yield* this.until(isDone, maxRecoveryMs)))
       return checker.fail('ends on the master', `not all writers have reached ${findMaster()}`);
     const pending = (): Write | undefined =>
