@@ -163,12 +163,13 @@ async function check(cell: Cell, servers: Awaited<ReturnType<typeof startServers
   const allSettled = (): Promise<void> =>
     eventually(() => expect(pending, 'pending calls').toBe(0), patiently);
   const address = new RegExp(`:${faulty.port}\\b`);
-  const ofCause = (): string[] => reports.filter((text) => address.test(text) && cause.test(text));
+  const ofNode = (): string[] => [...new Set(reports.filter((text) => address.test(text)))];
+  const ofCause = (): string[] => ofNode().filter((text) => cause.test(text));
   try {
     if (cell.moment !== 'at startup') await writeTo(first);
     if (cell.moment === 'while in use') await apply(faulty);
     if (cell.moment === 'after a failover') sentinel.switchMaster(addressOf(next));
-    await writeUntil(() => expect(ofCause(), 'reports of the cause').not.toEqual([]));
+    await writeUntil(() => expect(ofCause(), `the cause among ${JSON.stringify(ofNode())}`).not.toEqual([]));
     // Only a node that has never been reached may have a wrong address.
     const wrongAdvice =
       cell.fault === 'down' && cell.moment !== 'while in use' ? /\.tls/ : /mapAddress|\.tls/;

@@ -90,6 +90,7 @@ export class Backend {
         },
         error: (error) => this.#errors.report(error),
         outage: () => this.#errors.reportOutage(),
+        stillFailing: () => this.#errors.reportNewCause(),
         pending: () => listener.pending?.(),
         closed: () => this.#release(),
       },

@@ -17,6 +17,8 @@ const connectGraceMs = 1000;
 const noConnection = 'no connection';
 /** A slow server can open the breaker every second. */
 const outageWarningIntervalMs = 60_000;
+/** How often a lasting outage is checked for a new cause. */
+const causeCheckIntervalMs = 3000;
 
 /**
  * Emits the store's errors. cache-manager and Nest ignore `error` events, so an error that needs an operator's attention
@@ -25,6 +27,11 @@ const outageWarningIntervalMs = 60_000;
 export class ErrorReporter {
   readonly #options: ErrorReporterOptions;
   readonly #warned = new Set<string>();
+  /** The causes that have been reported in the current outage. */
+  readonly #causes = new Set<string>();
+  /** The causes that have been printed since the last warning of a new outage. */
+  readonly #printedCauses = new Set<string>();
+  #nextCauseCheckAt = Infinity;
   #connectTimer: NodeJS.Timeout | undefined;
   #nextOutageWarningAt = 0;
 
@@ -38,26 +45,39 @@ export class ErrorReporter {
   }
 
   report(error: SwitchmasterError): void {
-    const { hasConnected, emit } = this.#options;
     const rejection = rejectionCodeOf(error.cause);
     if (rejection) this.#warn(rejection, error.message);
-    if (!hasConnected())
-      this.#connectTimer ??= clock.setTimeout(() => this.#warnIfNeverConnected(), connectGraceMs);
+    this.#expectConnection();
     const explained = this.explain(error);
     if (explained !== error && explained.permanent) this.#warn(noConnection, explained.message);
-    emit(explained);
+    this.#options.emit(explained);
   }
 
   reportOutage(): void {
-    const { diagnose, problem, emit } = this.#options;
+    const { diagnose, problem } = this.#options;
     const cause = diagnose();
     // The code `TIMED_OUT` means that the resolver is still waiting for something, which need not be the cause.
     const reason = (cause?.code === 'TIMED_OUT' ? problem() : undefined) ?? cause?.message ?? problem();
-    const message = `The cache is unavailable: ${reason ?? 'Redis has disconnected, or is loading its data.'}`;
-    emit(new SwitchmasterError('MASTER_UNREACHABLE', message, { cause, permanent: !!cause?.permanent }));
+    this.#beginOutage(cause);
+    const message = this.#emitOutage(reason ?? 'Redis has disconnected, or is loading its data.', cause);
     if (clock.now() < this.#nextOutageWarningAt) return;
     this.#nextOutageWarningAt = clock.now() + outageWarningIntervalMs;
-    process.emitWarning(message, 'SwitchmasterWarning');
+    this.#printedCauses.clear();
+    this.#print(message, cause);
+  }
+
+  /** The first report of an outage often names only a symptom, such as a reset connection or a late reply. */
+  reportNewCause(): void {
+    // A hold can open the breaker before any operation has failed.
+    this.#expectConnection();
+    if (clock.now() < this.#nextCauseCheckAt) return;
+    this.#nextCauseCheckAt = clock.now() + causeCheckIntervalMs;
+    const cause = this.#options.diagnose();
+    if (!cause || cause.code === 'TIMED_OUT' || cause.code === 'CLOSED') return;
+    if (this.#causes.has(keyOf(cause))) return;
+    this.#causes.add(keyOf(cause));
+    const message = this.#emitOutage(cause.message, cause);
+    if (!this.#printedCauses.has(keyOf(cause))) this.#print(message, cause);
   }
 
   /** Adds the reason why there is no master to the error of a command that was not sent. */
@@ -108,11 +128,37 @@ export class ErrorReporter {
     this.#warnIfNeverConnected();
   }
 
+  #expectConnection(): void {
+    if (this.#options.hasConnected()) return;
+    this.#connectTimer ??= clock.setTimeout(() => this.#warnIfNeverConnected(), connectGraceMs);
+  }
+
   #warnIfNeverConnected(): void {
     const { diagnose, problem, hasConnected } = this.#options;
     if (hasConnected()) return;
-    const reason = diagnose()?.message ?? problem() ?? "Check the client's address and credentials.";
+    const cause = diagnose();
+    this.#beginOutage(cause);
+    const reason = cause?.message ?? problem() ?? "Check the client's address and credentials.";
     this.#warn(noConnection, `The cache has not connected to Redis yet, so it stores nothing. ${reason}`);
+  }
+
+  #beginOutage(cause: SwitchmasterError | undefined): void {
+    this.#nextCauseCheckAt = clock.now() + causeCheckIntervalMs;
+    this.#causes.clear();
+    if (cause) this.#causes.add(keyOf(cause));
+  }
+
+  /** Returns the message of the emitted error. */
+  #emitOutage(reason: string, cause: SwitchmasterError | undefined): string {
+    const message = `The cache is unavailable: ${reason}`;
+    const options = { cause, permanent: !!cause?.permanent };
+    this.#options.emit(new SwitchmasterError('MASTER_UNREACHABLE', message, options));
+    return message;
+  }
+
+  #print(message: string, cause: SwitchmasterError | undefined): void {
+    if (cause) this.#printedCauses.add(keyOf(cause));
+    process.emitWarning(message, 'SwitchmasterWarning');
   }
 
   #warn(kind: string, message: string): void {
@@ -120,4 +166,9 @@ export class ErrorReporter {
     this.#warned.add(kind);
     process.emitWarning(message, 'SwitchmasterWarning');
   }
+}
+
+/** Leaves out what a diagnosis says about holds, which changes with each step of a failover. */
+function keyOf({ cause, message }: SwitchmasterError): string {
+  return cause instanceof Error ? cause.message : message;
 }

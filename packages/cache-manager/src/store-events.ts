@@ -3,7 +3,7 @@ import type { Breaker } from './breaker/breaker.ts';
 
 /** The events that a store emits. */
 export interface StoreEvents {
-  /** An operation failed. While the circuit breaker is open, it is emitted once for the outage, and for incomplete listings. */
+  /** An operation failed. While the circuit breaker is open, it is emitted once for each cause of the outage, and for incomplete listings. */
   error: SwitchmasterError;
   /** The state of the circuit breaker changed. */
   state: Breaker['state'];

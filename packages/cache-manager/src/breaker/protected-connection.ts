@@ -36,6 +36,8 @@ export interface ProtectedConnectionListener {
   error(error: SwitchmasterError): void;
   /** Called for the first failure while the breaker is not closed, and not again until a command has succeeded. */
   outage(): void;
+  /** Called for the other failures while the breaker is not closed. */
+  stillFailing(): void;
   /** An invalidation has failed, or a failover may have lost one. */
   pending(): void;
   /** The last command has ended, so the client is no longer needed. */
@@ -224,7 +226,8 @@ export class ProtectedConnection {
   /** Reports each failure while the breaker is closed. After that, it reports only the outage. */
   report(error: unknown, operation: string): void {
     if (this.isAvailable) return this.#listener.error(asStoreError(error, operation));
-    if (this.#isOutageReported || !this.queue.state.hasConnected || this.hasEnded) return;
+    if (this.hasEnded) return;
+    if (this.#isOutageReported || !this.queue.state.hasConnected) return this.#listener.stillFailing();
     this.#isOutageReported = true;
     this.#listener.outage();
   }

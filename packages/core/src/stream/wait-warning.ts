@@ -6,13 +6,19 @@ import type { Resolver } from '../resolver/types.ts';
 const reportAfterMs = 3000;
 const checkIntervalMs = 500;
 
-const warnedAbout = new WeakSet<Resolver>();
+/** The causes that have been printed in each resolver's current outage. */
+const warnedAbout = new WeakMap<Resolver, Set<string>>();
 
-/** Prints why there is no master, once per resolver and outage. */
+/** Prints why there is no master, once per resolver, outage and cause. The first cause may be only a symptom. */
 export function warnOfWait(resolver: Resolver, advice = ''): void {
-  const reason = warnedAbout.has(resolver) ? undefined : diagnose(resolver)?.message;
-  if (reason === undefined) return;
-  warnedAbout.add(resolver);
+  const diagnosis = diagnose(resolver);
+  if (diagnosis === undefined) return;
+  const { message: reason, cause } = diagnosis;
+  // The message also describes holds, which change with each step of a failover.
+  const key = cause instanceof Error ? cause.message : reason;
+  const printed = warnedAbout.get(resolver) ?? new Set();
+  if (printed.has(key)) return;
+  warnedAbout.set(resolver, printed.add(key));
   process.emitWarning(`A failover stream is still waiting for "${resolver.name}". ${reason}${advice}`, {
     type: 'SwitchmasterWarning',
     code: 'SWITCHMASTER_WAITING',
