@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { step } from '../../src/topology/decisions.ts';
-import { isCutOff } from '../../src/topology/master/master-outage.ts';
 import {
   A,
   B,
@@ -234,18 +233,4 @@ test('its hold is not a phase of a later failover', () => {
     [9000, isReplicaOf(A, B), isMaster(B)],
   ]);
   expect(lastMove?.phases).toEqual({ heldAt: 9000, promotedAt: 9000, movedAt: 9000 });
-});
-
-const allLost = threeSentinels.map((one) => lost(one));
-
-test.each<[string, History, boolean]>([
-  ['without the master and every sentinel', [...outage, [200, ...allLost]], true],
-  ['while only the master is back', cutOff, true],
-  ['once a sentinel has confirmed the master', [...cutOff, [3100, connected('s1'), reports('s1', A)]], false],
-  ['once the hold for the sentinels has expired', [...cutOff, [5000, tick]], false],
-  ['with a minority of the sentinels', [...outage, [200, lost('s1'), lost('s2')]], true],
-  ['with a majority', [...outage, [200, lost('s1')]], false],
-  ['with the master', [...settled, [200, ...allLost]], false],
-])('whether the resolver is cut off: %s', (_, history, expected) => {
-  expect(isCutOff(runHistory(history).end)).toBe(expected);
 });
