@@ -137,6 +137,13 @@ export const durableExceptions: readonly Exception[] = [
         (one) => one.master === run.node.name && one.candidate === undone?.failover?.master,
       ),
   },
+  {
+    row: 'a manual `REPLICAOF` that discards it',
+    allows: ({ simulation: { world }, run, next }) =>
+      world.demotions.some(
+        ({ name, at }) => name === run.node.name && at > run.at && at < (next?.at ?? Infinity),
+      ),
+  },
 ];
 
 export const exceptions: readonly Exception[] = [

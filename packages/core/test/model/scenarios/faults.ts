@@ -131,6 +131,7 @@ export function injectFault(world: Deployment, clients: Clients, fault: Fault): 
 function injectNodeFault(world: Deployment, name: string, what: string): void {
   const node = world.node(name);
   if (['promote', 'demote', 'restart as master'].includes(what)) world.reconfiguredAt.push(node.now);
+  if (what === 'demote') world.demotions.push({ name, at: node.now });
   if (what === 'crash') node.crash();
   else if (what === 'freeze') node.freeze();
   else if (what === 'thaw') node.thaw();
