@@ -247,13 +247,13 @@ export const mutants: readonly Mutant[] = [
     what: 'a master that returns gets the queue before any sentinel has replied',
     breaks: 'no write is lost',
     kind: 'partition',
-    subject: withStep((before, observation, now) =>
-      step(
-        reportingSentinels(before.sentinels).length > 0 ? before : { ...before, returnedAt: undefined },
-        observation,
-        now,
-      ),
-    ),
+    // Forgetting the outage skips both the hold and the confirmation by replicas.
+    subject: withStep((before, observation, now) => {
+      const [next, changes] = step(before, observation, now);
+      if (reportingSentinels(next.sentinels).length > 0) return [next, changes];
+      const roles = new Map([...next.roles].filter(([, { kind }]) => kind !== 'unreachable'));
+      return [{ ...next, roles, returnedAt: undefined }, changes];
+    }),
   },
   {
     what: 'a replaced master is used again once the sentinels are lost',
