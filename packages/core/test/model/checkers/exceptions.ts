@@ -11,7 +11,7 @@ export const maxLagMs = 90;
 export const reconnectMs = 1200;
 /** "About a second's worth if the connection hangs": `pingIntervalMs` + `commandTimeoutMs`, and a new connection. */
 const noticeMs = 1700;
-/** "Its connections time out, in about 2 s". */
+/** "The resolver's connections time out, in about 2 s". */
 const outageMs = 2200;
 /** How long the reply check trusts a poll. */
 const unreadMs = 50;
