@@ -19,7 +19,9 @@ import { clientKinds, longTimeouts } from './clients.ts';
 import { Load, type LoadReport } from './load.ts';
 import { withoutNodeRedis } from './without-node-redis.ts';
 
-beforeEach(() => allowWarning(/^The cache is unavailable|before Redis accepted all invalidations/));
+beforeEach(() =>
+  allowWarning(/^The cache (is unavailable|has not connected)|before Redis accepted all invalidations/),
+);
 
 /** Opens a cache on `resolver`. */
 type Open = (resolver: Resolver, options?: Partial<StoreOptions>) => Promise<Keyv>;
