@@ -41,6 +41,18 @@ test('a number that equals all replicas loses nothing if a leader and its candid
   expect(await promoted.command('MGET', 'before', 'during')).toEqual(['1', null]);
 });
 
+test("'all' confirms nothing on the minority side, also once its only sentinel has been reset", async () => {
+  const { cluster, master, replicas, resolver, connect } = await setUp({ proxied: true });
+  const send = await connect('all');
+  await eventually(() => expect(resolver.topology.promotableReplicas).toBe(2));
+  const [near, far] = [at(replicas, 0), at(replicas, 1)];
+  await cluster.isolate([master, near, at(cluster.sentinels, 0)], { clients: 'inside', mode: 'refuse' });
+  await until(async () => JSON.stringify(await far.command('ROLE')).includes('master'));
+  await cluster.sentinelCommand(0, 'SENTINEL', 'RESET', cluster.name);
+  await eventually(() => expect(resolver.topology.replicas).toHaveLength(1));
+  expect(await send('SET during 1')).toMatch(/^-IN_DOUBT .* 1 of 2 replicas/);
+});
+
 test.each<[string, ClusterOptions, ResolverOptions['node']]>([
   ['IP addresses', {}, undefined],
   ['host names', { hostname: 'localhost' }, undefined],
