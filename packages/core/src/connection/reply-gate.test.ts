@@ -141,6 +141,17 @@ test('a confirmation that has timed out ends only after the events are read', as
   expect(gate.passes(at)).toBe(true);
 });
 
+test('a confirmation that a stall has outlasted also ends only after the events are read', async () => {
+  const resolver = createResolver();
+  const gate = new ReplyGate(resolver, master, () => {});
+  await fullPoll();
+  const at = polledThrough();
+  resolver.confirmUntil = now();
+  expect(gate.passes(at)).toBe(false);
+  await fullPoll();
+  expect(gate.passes(at)).toBe(true);
+});
+
 test('each result is decided once if its check starts a hold', async () => {
   const resolver = createResolver();
   const gate = new ResultGate(resolver, master, () => false);

@@ -88,10 +88,10 @@ export class ReplyGate {
   #updateConfirming(): void {
     const until = confirmUntilOf(this.#resolver);
     if (until !== -Infinity && now() < until) this.#confirmingUntil = Infinity;
-    else if (this.#confirmingUntil !== undefined) {
-      this.#confirmingUntil = Math.min(this.#confirmingUntil, now());
-      // After a stall, the confirmation can time out before the events that extend it have been read.
-      // The engine's `updateConfirming()` has the same rule.
+    else if (this.#confirmingUntil !== undefined || polledThrough() < until) {
+      this.#confirmingUntil = Math.min(this.#confirmingUntil ?? Infinity, now());
+      // After a stall, the confirmation can time out before the events that extend it have been read, and even before
+      // its first reply. The engine's `updateConfirming()` has the same rule.
       if (polledThrough() >= this.#confirmingUntil) this.#confirmingUntil = undefined;
     }
   }

@@ -195,6 +195,25 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR a`,
   ],
   [
+    'nor if it begins just after the first event, and outlasts the whole confirmation',
+    {},
+    `${connected}
+    stalled
+    client: INCR a
+      to A: INFO, INCR a, INFO
+    stall 100
+    A: info(10)|:1|info(20)
+    begin 2
+    stall 1500
+    poll 1500
+    ${moved}
+    poll
+    B: promoted(10)
+      close A
+      moved
+      to B: INFO, INCR a, INFO`,
+  ],
+  [
     'it releases the reply after the next poll, also if the resolver has discarded the failover',
     {},
     `${waiting}
