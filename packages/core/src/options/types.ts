@@ -63,7 +63,7 @@ export interface ResolverOptions extends Omit<SentinelSetOptions, 'sentinels'> {
    * When clients move during a failover. Default `'promotion'`.
    *
    * - `'promotion'`: as soon as the promoted replica reports the role `master`, about a second before the sentinels
-   *   announce it. This puts at most 1.5 s of writes at risk. After a longer outage, clients wait for the announcement.
+   *   announce it. This puts about 1.5 s of writes at risk. After a longer outage, clients wait for the announcement.
    * - `'announcement'`: when a sentinel publishes `+switch-master`. This is slower, but unaffected if the leading
    *   sentinel fails during that second.
    */

@@ -119,6 +119,29 @@ function isManual({ simulation: { world }, run, next, undone, isShared }: Loss):
   return isBypassed || isSecond || world.reconfiguredAt.some(isNear);
 }
 
+/** Whether the write ran on a node that a demoted master replicated, and that the sentinels did not take for the master. */
+function followsDemotion({ simulation: { world }, run, next }: Loss): boolean {
+  const isNamed = next?.failover?.master === run.node.name && next.at > run.at;
+  return (
+    !isNamed && world.demotions.some(({ name, of, at }) => of === run.node.name && name !== of && at < run.at)
+  );
+}
+
+/** Whether the write followed an early move to a former master, which needed no promotion and has kept its replicas. */
+function ranOnUndemotedCandidate({
+  simulation: { world, history },
+  run: { node, at, lineage },
+}: Loss): boolean {
+  const failover = world.failovers.findLast((one) => one.candidate === node.name && one.selectedAt < at);
+  if (!failover || lineage.some((promotion) => promotion.failover === failover)) return false;
+  return at < failover.announcedAt && history.options.switchOn !== 'announcement';
+}
+
+/** Whether the node had only just returned from an outage. */
+function followsReturn({ run: { node, at } }: Loss): boolean {
+  return node.world.network.faults.has(node.name, node.name, at - fewMs, at);
+}
+
 /** Those of `docs/durable.md`, which are the only ones for a durable write. */
 export const durableExceptions: readonly Exception[] = [
   {
@@ -132,13 +155,15 @@ export const durableExceptions: readonly Exception[] = [
   },
   {
     row: 'A former master counts only once it is a replica',
-    allows: ({ simulation: { world }, undone, run }) =>
-      world.failovers.some(
-        (one) => one.master === run.node.name && one.candidate === undone?.failover?.master,
-      ),
+    allows: ({ simulation: { world }, undone }) =>
+      world.failovers.some((one) => one.candidate === undone?.failover?.master && one.startedAt > undone.at),
   },
   {
-    row: 'a manual `REPLICAOF` that discards it',
+    row: 'The candidate has a replica of its own',
+    allows: (loss) => loss.simulation.history.options.hold === false && ranOnUndemotedCandidate(loss),
+  },
+  {
+    row: 'a `REPLICAOF` that discards it',
     allows: ({ simulation: { world }, run, next }) =>
       world.demotions.some(
         ({ name, at }) => name === run.node.name && at > run.at && at < (next?.at ?? Infinity),
@@ -171,7 +196,11 @@ export const exceptions: readonly Exception[] = [
     row: 'The option `hold` is not `false`',
     allows: (loss) =>
       loss.simulation.history.options.hold === false &&
-      (ranWithin(fewMs, loss) || loss.isShared || loss.undone !== undefined),
+      (ranWithin(fewMs, loss) ||
+        loss.isShared ||
+        loss.undone !== undefined ||
+        ranOnUndemotedCandidate(loss) ||
+        followsReturn(loss)),
   },
   {
     row: 'The resolver is connected to the leader',
@@ -187,5 +216,8 @@ export const exceptions: readonly Exception[] = [
     row: 'It returns to the old master when such a hold expires',
     allows: (loss) => loss.isShared && (followsExpiredHold(loss) || missesLeader(loss)),
   },
-  { row: 'Traffic also follows a master that becomes a replica', allows: isManual },
+  {
+    row: 'Traffic also follows a master that becomes a replica',
+    allows: (loss) => isManual(loss) || followsDemotion(loss),
+  },
 ];

@@ -10,7 +10,7 @@ import { toleranceMs, type ReferenceClient } from './reference-client.ts';
  * is a violation unless the manual allows it.
  */
 
-/** "Up to 1.5 s of writes". A resolver notices a crash only after a round trip. */
+/** "About 1.5 s of writes". A resolver notices a crash only after a round trip. */
 const earlyMoveMs = 1500 + toleranceMs;
 
 /** Somewhat more than the interval of the resolver's fast polls. */
@@ -51,7 +51,7 @@ export function judge(
       if (exception) remarks.add(`excused${isDurable ? ', durable' : ''}: ${exception.row}`);
       return !exception;
     });
-    if (unexcused.length > 0) remarks.add('excused: Up to 1.5 s of writes');
+    if (unexcused.length > 0) remarks.add('excused: About 1.5 s of writes');
     for (const [, ofOneMove] of groupBy(unexcused, ({ undone }) => `${undone?.at}`))
       checkEarlyMove(ofOneMove);
   }
@@ -80,12 +80,17 @@ function checkEarlyMove(losses: readonly Loss[]): void {
     return checker.fail('no write is lost', describe(write, [run]));
   // The last write may stand for more time than was left.
   const lostMs = losses.slice(0, -1).reduce((sum, loss) => sum + loss.write.forMs, 0);
-  if (history.options.switchOn === 'announcement' || lostMs > earlyMoveMs)
+  // The writes since the first event can be unconfirmed, and are then resent.
+  const { startedAt = 0, selectedAt = 0 } = undone.failover ?? {};
+  if (history.options.switchOn === 'announcement' || lostMs > earlyMoveMs + selectedAt - startedAt)
     checker.fail('traffic survives', `${lostMs.toFixed(0)} ms are lost after ${describe(write, [run])}`);
 }
 
 /** Whether a node or a leader had a fault near the write, or the sentinels were divided. Other sentinels do not matter. */
-function isInterrupted({ world }: Simulation, { writer, calledAt, repliedAt = Infinity }: Write): boolean {
+function isInterrupted(
+  { world, process }: Simulation,
+  { writer, calledAt, repliedAt = Infinity }: Write,
+): boolean {
   const { nodes, promotions, network, reconfiguredAt } = world;
   const names = [
     client,
@@ -94,7 +99,10 @@ function isInterrupted({ world }: Simulation, { writer, calledAt, repliedAt = In
   ];
   // A write shares the fate of those with which it was queued.
   const oldest = writer.writes.find((one) => (one.repliedAt ?? Infinity) >= calledAt);
-  const from = (oldest?.calledAt ?? calledAt) - reconnectMs;
+  const queuedAt = oldest?.calledAt ?? calledAt;
+  // A process learns of a fault only when its stall ends.
+  const stall = process.stops.find(({ to }) => to > queuedAt - pollMs);
+  const from = Math.min(queuedAt, stall?.from ?? Infinity) - reconnectMs;
   return (
     reconfiguredAt.some((at) => at < repliedAt) ||
     names.some((one) => names.some((other) => network.faults.has(one, other, from, repliedAt))) ||
@@ -138,19 +146,21 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   if (process.stops.some(({ from, to }) => from < secondAt && to > secondAt)) return true;
   const next = run && world.promotions[run.lineage.length];
   if (!run || !next?.failover) return false;
-  const { startedAt, knownAt } = next.failover;
+  const { startedAt, selectedAt, knownAt } = next.failover;
+  const latencyMs = world.network.maxLatencyMs(run.node.name);
+  const { silentSince } = run.node;
+  const hasPaused = silentSince > run.at && silentSince < next.at;
   const stops = process.stops.filter(({ from, to }) => from < next.at && to > startedAt);
   // "The replica lags": by more than the lead of the hold, so that the promotion can fall inside the write's batch.
   if (next.lagMs > maxLagMs || (next.lagMs > leadMs && run.at + next.lagMs + leadMs > next.at)) return true;
-  if (run.wasUnread && write.calledAt < knownAt) return true;
+  // The master pauses before the query of its offset arrives, which the client sends at the first event.
+  const isUnanswered = run.wasUnread || (hasPaused && silentSince < knownAt + latencyMs);
+  if (isUnanswered && write.calledAt < knownAt) return true;
   if (kind === 'stream') return stops.length > 0 && (write.calledAt < knownAt || run.at > next.at);
   // The other clients need an offset from a later poll of the master, which the candidate must reach too.
-  const hasPaused = run.node.silentSince > run.at && run.node.silentSince < next.at;
-  return (
-    hasPaused ||
-    stops.length > 0 ||
-    run.at + 4 * world.network.maxLatencyMs(run.node.name) + pollMs + next.lagMs > next.at
-  );
+  // If the hold begins early, there is no poll until the selection.
+  const polledAt = next.lagMs > leadMs ? Math.max(run.at, selectedAt) : run.at;
+  return hasPaused || stops.length > 0 || polledAt + 4 * latencyMs + pollMs + next.lagMs > next.at;
 }
 
 function describe({ tag, writer, calledAt, reply }: Write, runs: readonly Run[]): string {

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import type { Deployment } from '../servers/deployment.ts';
 import { affecting } from '../base/fault-log.ts';
 import { client } from '../base/network.ts';
+import type { RedisNode } from '../servers/redis-node.ts';
 import type { Sentinel } from '../servers/sentinel.ts';
 import type { Server } from '../servers/server.ts';
 
@@ -128,16 +129,22 @@ export function injectFault(world: Deployment, clients: Clients, fault: Fault): 
   }
 }
 
+function demote(node: RedisNode): void {
+  const { world, name, now } = node;
+  const of = world.random.pick(world.nodes)?.name ?? name;
+  world.demotions.push({ name, of, at: now });
+  node.replicate(of);
+}
+
 function injectNodeFault(world: Deployment, name: string, what: string): void {
   const node = world.node(name);
   if (['promote', 'demote', 'restart as master'].includes(what)) world.reconfiguredAt.push(node.now);
-  if (what === 'demote') world.demotions.push({ name, at: node.now });
   if (what === 'crash') node.crash();
   else if (what === 'freeze') node.freeze();
   else if (what === 'thaw') node.thaw();
   else if (what === 'kill clients') node.breakConnections();
   else if (what === 'promote') node.replicate(undefined);
-  else if (what === 'demote') node.replicate(world.random.pick(world.nodes)?.name);
+  else if (what === 'demote') demote(node);
   else if (what === 'stale name') misroute(node);
   else if (what === 'restart with a new IP address') node.relocate();
   else node.restart(what === 'restart as master');

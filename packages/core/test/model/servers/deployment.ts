@@ -58,8 +58,8 @@ export class Deployment {
   readonly failovers: Failover[] = [];
   /** When an operator or an outdated configuration file changed a server's role or master. */
   readonly reconfiguredAt: number[] = [];
-  /** When an operator made which node a replica. */
-  readonly demotions: { readonly name: string; readonly at: number }[] = [];
+  /** When an operator, or a sentinel that had missed a failover, made which node a replica. */
+  readonly demotions: { readonly name: string; readonly of: string; readonly at: number }[] = [];
   socketCount = 0;
   observer: Record<'chosen' | 'promoted', (failover: Failover) => void> | undefined;
   onPublish: ((channel: string) => void) | undefined;

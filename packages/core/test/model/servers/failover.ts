@@ -24,6 +24,8 @@ export class Failover {
   candidate = '';
   state: State = 'wait_start';
   readonly startedAt: number;
+  selectedAt: number = Infinity;
+  announcedAt: number = Infinity;
   /** When the client process first read of this failover. */
   knownAt: number = Infinity;
   readonly #epoch: number;
@@ -62,6 +64,7 @@ export class Failover {
     if (this.state !== 'wait_promotion') return;
     this.leader.configEpoch = this.#epoch;
     this.#enter('reconf_slaves');
+    this.announcedAt = this.leader.now;
     this.leader.save();
     this.leader.announce('+promoted-slave', this.candidate);
     this.leader.forceHello();
@@ -94,6 +97,7 @@ export class Failover {
     // A former master that has not been demoted is no replica.
     if (world.node(this.candidate).isMaster) world.network.faults.note(affecting(this.candidate));
     this.#enter('send_slaveof_noone');
+    this.selectedAt = this.leader.now;
     this.leader.announce('+selected-slave', this.candidate);
     this.leader.announce('+failover-state-send-slaveof-noone', this.candidate);
     world.observer?.chosen(this);

@@ -25,6 +25,7 @@ export class MonitoredNode {
   #infoAt = -Infinity;
   #info: Info;
   #roleSince: number;
+  #lastDownAt = -Infinity;
 
   constructor(sentinel: Sentinel, node: RedisNode) {
     const { now, world, master, name } = sentinel;
@@ -144,6 +145,7 @@ export class MonitoredNode {
     if (isDown) this.node.markedDownAt.set(this.#sentinel.name, now);
     if (isDown === this.isDown) return;
     this.downSince = isDown ? now : undefined;
+    if (isDown) this.#lastDownAt = now;
     this.#sentinel.announce(isDown ? '+sdown' : '-sdown', this.node.name);
   }
 
@@ -175,13 +177,18 @@ export class MonitoredNode {
 
   /** Makes a second master, or the replica of another master, a replica of the sentinel's master. */
   #reconfigure(): void {
-    const { now, world, watchedMaster: master } = this.#sentinel;
+    const { now, world, configEpoch, watchedMaster: master } = this.#sentinel;
     if (this.isDown || !master.isResponsive || master.#info.of !== undefined) return;
     const [afterMs, channel] =
       this.#info.of === undefined
         ? [4 * world.timings.helloMs, '+convert-to-slave']
         : [world.timings.failoverTimeoutMs, '+fix-slave-config'];
-    if (now - this.#roleSince <= afterMs) return;
+    if (now - Math.max(this.#roleSince, this.#lastDownAt) <= afterMs) return;
+    const { name } = this.node;
+    const isOutdated = world.sentinels.some(
+      (one) => one.namedMaster === name && one.configEpoch > configEpoch,
+    );
+    if (isOutdated) world.demotions.push({ name, of: master.node.name, at: now });
     this.send(() => this.node.replicate(master.node.name));
     this.#sentinel.announce(channel, this.node.name);
   }
