@@ -51,7 +51,8 @@ export class TempProject {
   /** Writes a file, runs it with plain Node.js, and returns its output. */
   async runFile(name: string, code: string): Promise<string> {
     await this.write(name, code);
-    return await this.shell(`node ${name}`);
+    // The program connects only locally, and reading extra certificates can take longer than running it.
+    return await this.shell(`node ${name}`, { NODE_EXTRA_CA_CERTS: undefined });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
