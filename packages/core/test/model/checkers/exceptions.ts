@@ -49,8 +49,12 @@ function hasNewReplica({ run, repliedAt, simulation }: Loss): boolean {
 /** Whether the master failed after the write. That can be a later master, which had the write but no replica yet. */
 function precedesCrash({ simulation: { world }, isUnreplicated, undone, run, next }: Loss): boolean {
   const master = next?.failover?.master ?? '';
-  const isInherited = !undone && world.promotions.some(({ node, at }) => node.name === master && at > run.at);
-  return (isUnreplicated || isInherited) && world.network.faults.has(master, master, run.at, next?.at ?? 0);
+  const later = undone ? [] : world.promotions.filter(({ at }) => at > run.at);
+  const isInherited = later.some(({ node }) => node.name === master);
+  const hasFailed = (name: string, at = 0): boolean => world.network.faults.has(name, name, run.at, at);
+  if (isInherited && later[0]?.failover?.master === run.node.name && hasFailed(run.node.name, later[0].at))
+    return true;
+  return (isUnreplicated || isInherited) && hasFailed(master, next?.at);
 }
 
 function lagsBehind({ isUnreplicated, run, next }: Loss, minMs = maxLagMs): boolean {
@@ -67,8 +71,13 @@ function precedesFirstEvent({ simulation: { world }, repliedAt, run, next }: Los
 /** Whether a fault came between the client and the leader of `next`, from just before its start until the reply. */
 function missesLeader({ simulation: { world }, next, repliedAt }: Loss): boolean {
   if (!next?.failover) return false;
-  const { leader, startedAt } = next.failover;
-  return world.network.faults.has(client, leader.name, startedAt - reconnectMs, Math.max(repliedAt, next.at));
+  const { master, candidate } = next.failover;
+  // Two leaders can promote the same replica.
+  return world.failovers
+    .filter((one) => one.master === master && one.candidate === candidate)
+    .some(({ leader, startedAt }) =>
+      world.network.faults.has(client, leader.name, startedAt - reconnectMs, Math.max(repliedAt, next.at)),
+    );
 }
 
 /** Whether the write ran on the old master, before the promotion or at most `ms` after it. Stalls do not count. */
@@ -127,26 +136,19 @@ function followsDemotion({ simulation: { world }, run, next }: Loss): boolean {
   );
 }
 
-/** Whether the write followed an early move to a former master, which needed no promotion and has kept its replicas. */
-function ranOnUndemotedCandidate({
-  simulation: { world, history },
-  run: { node, at, lineage },
-}: Loss): boolean {
-  const failover = world.failovers.findLast((one) => one.candidate === node.name && one.selectedAt < at);
-  if (!failover || lineage.some((promotion) => promotion.failover === failover)) return false;
-  return at < failover.announcedAt && history.options.switchOn !== 'announcement';
-}
-
-/** Whether the node had only just returned from an outage. */
-function followsReturn({ run: { node, at } }: Loss): boolean {
-  return node.world.network.faults.has(node.name, node.name, at - fewMs, at);
+/** Whether the move was late, because the old master had only just returned, or the new one was hard to reach. */
+function precedesLateMove({ run: { node, at }, next }: Loss): boolean {
+  const { faults } = node.world.network;
+  const wasDelayed = next !== undefined && faults.has(client, next.node.name, at - fewMs, at);
+  return wasDelayed || faults.has(node.name, node.name, at - fewMs, at);
 }
 
 /** Those of `docs/durable.md`, which are the only ones for a durable write. */
 export const durableExceptions: readonly Exception[] = [
   {
     row: 'A new replica raises the number within a second',
-    allows: (loss) => !loss.undone && hasNewReplica(loss),
+    allows: (loss) =>
+      (!loss.undone || (loss.undone.failover?.announcedAt ?? Infinity) < loss.run.at) && hasNewReplica(loss),
   },
   {
     row: 'Once the candidate is marked as down',
@@ -160,7 +162,7 @@ export const durableExceptions: readonly Exception[] = [
   },
   {
     row: 'The candidate has a replica of its own',
-    allows: (loss) => loss.simulation.history.options.hold === false && ranOnUndemotedCandidate(loss),
+    allows: ({ undone, run }) => undone !== undefined && !run.lineage.includes(undone),
   },
   {
     row: 'a `REPLICAOF` that discards it',
@@ -196,11 +198,7 @@ export const exceptions: readonly Exception[] = [
     row: 'The option `hold` is not `false`',
     allows: (loss) =>
       loss.simulation.history.options.hold === false &&
-      (ranWithin(fewMs, loss) ||
-        loss.isShared ||
-        loss.undone !== undefined ||
-        ranOnUndemotedCandidate(loss) ||
-        followsReturn(loss)),
+      (ranWithin(fewMs, loss) || loss.isShared || loss.undone !== undefined || precedesLateMove(loss)),
   },
   {
     row: 'The resolver is connected to the leader',

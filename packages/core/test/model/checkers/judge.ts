@@ -1,6 +1,6 @@
 import { client } from '../base/network.ts';
 import type { Write } from '../client/writer.ts';
-import type { RedisNode, Run } from '../servers/redis-node.ts';
+import type { Promotion, RedisNode, Run } from '../servers/redis-node.ts';
 import type { Simulation } from '../simulation.ts';
 import { durableExceptions, exceptions, maxLagMs, reconnectMs, type Loss } from './exceptions.ts';
 import { toleranceMs, type ReferenceClient } from './reference-client.ts';
@@ -66,10 +66,24 @@ function lossOf(
   reference: ReferenceClient | undefined,
 ): Loss {
   const next = master.lineage.find((promotion) => !run.lineage.includes(promotion));
-  const undone = run.lineage.slice(-1).find((promotion) => !master.lineage.includes(promotion));
+  const undone =
+    selectionOf(simulation, run) ??
+    run.lineage.slice(-1).find((promotion) => !master.lineage.includes(promotion));
   const isUnreplicated = next?.failover?.master === run.node.name && run.at < next.at;
   const isShared = reference?.shares(run) ?? false;
   return { simulation, write, repliedAt: write.repliedAt ?? 0, run, next, undone, isUnreplicated, isShared };
+}
+
+/** A former master that has not been demoted needs no promotion, so an early move follows its selection. */
+function selectionOf({ world, history }: Simulation, { node, at }: Run): Promotion | undefined {
+  const failover = world.failovers.findLast((one) => one.candidate === node.name && one.selectedAt < at);
+  if (
+    !failover?.isCandidateMaster ||
+    at > failover.announcedAt ||
+    history.options.switchOn === 'announcement'
+  )
+    return undefined;
+  return { node, at: failover.selectedAt, failover, lagMs: Infinity };
 }
 
 /** The row "A sentinel or the new master fails during a failover" allows the writes of an early move that is undone. */

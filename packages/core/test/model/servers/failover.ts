@@ -24,6 +24,8 @@ export class Failover {
   candidate = '';
   state: State = 'wait_start';
   readonly startedAt: number;
+  /** Whether the candidate is a former master that has not been demoted. */
+  isCandidateMaster = false;
   selectedAt: number = Infinity;
   announcedAt: number = Infinity;
   /** When the client process first read of this failover. */
@@ -94,8 +96,8 @@ export class Failover {
     this.candidate = selectReplica(this.leader) ?? '';
     if (!this.candidate) return this.#abort('-failover-abort-no-good-slave');
     const { world } = this.leader;
-    // A former master that has not been demoted is no replica.
-    if (world.node(this.candidate).isMaster) world.network.faults.note(affecting(this.candidate));
+    this.isCandidateMaster = world.node(this.candidate).isMaster;
+    if (this.isCandidateMaster) world.network.faults.note(affecting(this.candidate));
     this.#enter('send_slaveof_noone');
     this.selectedAt = this.leader.now;
     this.leader.announce('+selected-slave', this.candidate);
