@@ -9,6 +9,7 @@ import { findServer } from './matrix/servers.mjs';
 
 const [major, server, command, ...args] = process.argv.slice(2);
 try {
+  if (command === undefined) throw new Error('Usage: with-versions.mjs NODE SERVER COMMAND…');
   const PATH = [dirname(findNode(major)), process.env.PATH].join(delimiter);
   const env = { ...process.env, PATH, REDIS_SERVER: findServer(server) };
   for (const program of ['node', env.REDIS_SERVER])
