@@ -73,9 +73,11 @@ describe.each([
 ])('%s under an ESM loader that supplies the source of CommonJS modules', (name, hook, path) => {
   const loader = ['--no-warnings', '--import', new URL('programs/source-loader.mjs', import.meta.url).href];
   const yarn = ['--require', fileURLToPath(new URL('programs/pnp.cjs', import.meta.url))];
+  const tracer = fileURLToPath(new URL('programs/tracer.cjs', import.meta.url));
 
   test.each([
     ['follows the master', [...yarn, '--require', hook]],
+    ['follows the master', [...yarn, '--require', hook, '--require', tracer]],
     ['was loaded without the hook', ['--require', hook]],
     ['follows the master', ['--require', hook, '--require', name]],
   ])('%s (variant %#)', async (line, flags) => {

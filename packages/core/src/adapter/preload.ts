@@ -49,7 +49,9 @@ interface PnpApi {
  */
 function loadFromYarn(packages: readonly string[]): void {
   if (!process.versions['pnp']) return;
-  const { createRequire } = process.getBuiltinModule('node:module');
+  const { createRequire, Module } = process.getBuiltinModule('node:module');
+  // Such a tracer can follow in a later `--require`.
+  if (new Module('').isPreloading) return process.nextTick(loadFromYarn, packages);
   for (const from of [process.argv[1] ?? '', `${process.cwd()}/`])
     try {
       const load = createRequire(from);
