@@ -118,6 +118,18 @@ function followsExpiredHold(loss: Loss): boolean {
   );
 }
 
+/** Whether the write ran just after the event at which traffic moves: the announcement, unless the move is early. */
+function precedesMove(loss: Loss): boolean {
+  const { at = 0, failover } = loss.next ?? {};
+  const { hold, switchOn } = loss.simulation.history.options;
+  const isEarly = hold === false && switchOn !== 'announcement';
+  return ranWithin(fewMs + (isEarly ? 0 : (failover?.announcedAt ?? at) - at), loss);
+}
+
+function isDivided({ run: { named, node } }: Loss): boolean {
+  return named.length > 1 && named.includes(node.name);
+}
+
 /** Whether an operator discarded the write, or had made a second master. */
 function isManual({ simulation: { world }, run, next, undone, isShared }: Loss): boolean {
   const isNear = (at: number): boolean => at > run.at - fewMs && at < (next?.at ?? Infinity);
@@ -164,12 +176,13 @@ export const durableExceptions: readonly Exception[] = [
     row: 'The candidate has a replica of its own',
     allows: ({ undone, run }) => undone !== undefined && !run.lineage.includes(undone),
   },
+  { row: 'divided sentinels', allows: isDivided },
   {
     row: 'a `REPLICAOF` that discards it',
-    allows: ({ simulation: { world }, run, next }) =>
-      world.demotions.some(
-        ({ name, at }) => name === run.node.name && at > run.at && at < (next?.at ?? Infinity),
-      ),
+    allows: ({ simulation: { world }, run, next }) => {
+      const until = next && next.at > run.at ? next.at : Infinity;
+      return world.demotions.some(({ name, at }) => name === run.node.name && at > run.at && at < until);
+    },
   },
 ];
 
@@ -198,7 +211,7 @@ export const exceptions: readonly Exception[] = [
     row: 'The option `hold` is not `false`',
     allows: (loss) =>
       loss.simulation.history.options.hold === false &&
-      (ranWithin(fewMs, loss) || loss.isShared || loss.undone !== undefined || precedesLateMove(loss)),
+      (precedesMove(loss) || loss.isShared || loss.undone !== undefined || precedesLateMove(loss)),
   },
   {
     row: 'The resolver is connected to the leader',
@@ -212,8 +225,10 @@ export const exceptions: readonly Exception[] = [
   },
   {
     row: 'It returns to the old master when such a hold expires',
-    allows: (loss) => loss.isShared && (followsExpiredHold(loss) || missesLeader(loss)),
+    allows: (loss) =>
+      followsExpiredHold(loss) ? loss.isShared || precedesMove(loss) : loss.isShared && missesLeader(loss),
   },
+  { row: 'can leave the sentinels divided', allows: isDivided },
   {
     row: 'Traffic also follows a master that becomes a replica',
     allows: (loss) => isManual(loss) || followsDemotion(loss),

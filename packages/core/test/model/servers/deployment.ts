@@ -98,6 +98,13 @@ export class Deployment {
     return this.sentinels.find((sentinel) => sentinel.name === name) ?? assert.fail(`no sentinel ${name}`);
   }
 
+  /** The masters that the sentinels with the highest config epoch name. There can be two after `SENTINEL RESET`. */
+  newestMasters(): string[] {
+    const highest = Math.max(...this.sentinels.map(({ configEpoch }) => configEpoch));
+    const newest = this.sentinels.filter(({ configEpoch }) => configEpoch === highest);
+    return [...new Set(newest.map(({ namedMaster }) => namedMaster))];
+  }
+
   /** Injects a fault once, at the next event on its channel. */
   addTrigger(fault: TriggeredFault): void {
     this.#triggeredFaults.push(fault);

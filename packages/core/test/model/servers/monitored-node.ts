@@ -177,18 +177,13 @@ export class MonitoredNode {
 
   /** Makes a second master, or the replica of another master, a replica of the sentinel's master. */
   #reconfigure(): void {
-    const { now, world, configEpoch, watchedMaster: master } = this.#sentinel;
+    const { now, world, watchedMaster: master } = this.#sentinel;
     if (this.isDown || !master.isResponsive || master.#info.of !== undefined) return;
     const [afterMs, channel] =
       this.#info.of === undefined
         ? [4 * world.timings.helloMs, '+convert-to-slave']
         : [world.timings.failoverTimeoutMs, '+fix-slave-config'];
     if (now - Math.max(this.#roleSince, this.#lastDownAt) <= afterMs) return;
-    const { name } = this.node;
-    const isOutdated = world.sentinels.some(
-      (one) => one.namedMaster === name && one.configEpoch > configEpoch,
-    );
-    if (isOutdated) world.demotions.push({ name, of: master.node.name, at: now });
     this.send(() => this.node.replicate(master.node.name));
     this.#sentinel.announce(channel, this.node.name);
   }

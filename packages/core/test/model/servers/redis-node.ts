@@ -33,6 +33,8 @@ export interface Run {
   readonly lineage: readonly Promotion[];
   /** The nodes that most running sentinels had marked as down. */
   readonly down: readonly RedisNode[];
+  /** See {@link Deployment.newestMasters}. */
+  readonly named: readonly string[];
   /** Whether the command had waited in the socket of a frozen node. */
   readonly wasUnread: boolean;
   /** Until this time, the network has dropped the packets of the client's connection. */
@@ -132,6 +134,7 @@ export class RedisNode extends Server {
       readAt: this.now,
       lineage: this.lineage,
       down: nodes.filter((node) => node.#isMarkedDown()),
+      named: this.world.newestMasters(),
       wasUnread: this.since === this.now,
       blockedUntil,
     };
@@ -169,6 +172,8 @@ export class RedisNode extends Server {
       this.killClients();
       if (of === this.of) return;
       if (of === undefined) return this.#promote(failover);
+      if (this.isMaster && this.world.newestMasters().includes(this.name))
+        this.world.demotions.push({ name: this.name, of, at: this.now });
       // Without a master, the deployment is down until the next promotion.
       if (this.world.promotions.at(-1)?.node === this)
         this.world.network.faults.begin('demoted', affecting(this.name));
