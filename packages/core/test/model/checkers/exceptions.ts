@@ -132,7 +132,8 @@ function isDivided({ run: { named, node } }: Loss): boolean {
 
 /** Whether an operator discarded the write, or had made a second master. */
 function isManual({ simulation: { world }, run, next, undone, isShared }: Loss): boolean {
-  const isNear = (at: number): boolean => at > run.at - fewMs && at < (next?.at ?? Infinity);
+  const from = Math.min(run.at - fewMs, undone?.at ?? Infinity);
+  const isNear = (at: number): boolean => at > from && at < (next?.at ?? Infinity);
   const isBypassed = next !== undefined && !next.failover && (isShared || run.at < next.at);
   const own = run.lineage.at(-1);
   const isSecond =
@@ -160,7 +161,8 @@ export const durableExceptions: readonly Exception[] = [
   {
     row: 'A new replica raises the number within a second',
     allows: (loss) =>
-      (!loss.undone || (loss.undone.failover?.announcedAt ?? Infinity) < loss.run.at) && hasNewReplica(loss),
+      (!loss.undone || (loss.undone.failover?.announcedAt ?? Infinity) < loss.repliedAt) &&
+      hasNewReplica(loss),
   },
   {
     row: 'Once the candidate is marked as down',
