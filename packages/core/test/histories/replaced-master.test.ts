@@ -53,6 +53,17 @@ cases('a master that a majority has replaced', [
     actions: [start, '1100 hold announced', '9000 move A→B announcement'],
   },
   {
+    title: 'stays replaced during the next failover, although an outdated sentinel still names it',
+    settings: { holdTimeoutMs: undefined },
+    history: [
+      ...settled,
+      [100, reports('s1', B, 2), reports('s2', B, 2), isDown(B)],
+      [3000, reports('s2', C, 3), isDown(C)],
+      [9000, tick],
+    ],
+    actions: [start, '100 hold announced'],
+  },
+  {
     title: 'gets no more traffic if the sentinels reveal no config epoch',
     history: [
       ...settled,

@@ -1,5 +1,4 @@
 import { addressKey, sameAddress } from '../../address.ts';
-import { reportsOfMaster } from '../master/master-outage.ts';
 import { isMajorityOfVoters, reportedMasters, type ReportedMaster } from '../state/consensus.ts';
 import {
   areHoldsEnabled,
@@ -54,9 +53,10 @@ export function awaitsAnnouncement(topology: Topology, successor: ReportedMaster
 /** Whether a majority has replaced our master, so that writes to it would be lost. */
 export function isReplaced(topology: Topology, successor: ReportedMaster | undefined): boolean {
   if (topology.settings.standalone || (successor && isOwnReplica(topology, successor))) return false;
-  // Only a sentinel that names the master again ends this. One that is lost, or no longer monitors the name, does not.
+  // This ends only when most reporting sentinels name the master again, and not when they are lost or disagree.
+  const { master } = topology;
   const wasReplaced = topology.holdCauses.some(({ kind }) => kind === 'replaced');
-  if (wasReplaced && reportsOfMaster(topology).length === 0) return true;
+  if (wasReplaced && master && !isReportedByMajority(topology, master)) return true;
   const isOutvoted = reportedMasters(topology.sentinels).some(
     ({ address, configEpoch }) =>
       configEpoch > topology.configEpoch &&
