@@ -68,6 +68,13 @@ function precedesFirstEvent({ simulation: { world }, repliedAt, run, next }: Los
   return repliedAt <= knownAt && run.readAt <= startedAt + world.network.maxLatencyMs(leader.name) + unreadMs;
 }
 
+/** Whether two leaders replaced the master at once. The write may be confirmed on the first one's candidate. */
+function hasRivalFailover({ simulation: { world }, run, next }: Loss): boolean {
+  return world.promotions.some(
+    ({ at, failover }) => failover?.master === run.node.name && at > run.at && at < (next?.at ?? 0),
+  );
+}
+
 /** Whether a fault came between the client and the leader of `next`, from just before its start until the reply. */
 function missesLeader({ simulation: { world }, next, repliedAt }: Loss): boolean {
   if (!next?.failover) return false;
@@ -149,11 +156,10 @@ function followsDemotion({ simulation: { world }, run, next }: Loss): boolean {
   );
 }
 
-/** Whether the move was late, because the old master had only just returned, or the new one was hard to reach. */
-function precedesLateMove({ run: { node, at }, next }: Loss): boolean {
-  const { faults } = node.world.network;
-  const wasDelayed = next !== undefined && faults.has(client, next.node.name, at - fewMs, at);
-  return wasDelayed || faults.has(node.name, node.name, at - fewMs, at);
+/** Whether the move was late, because a server was hard to reach, or the old master had only just returned. */
+function precedesLateMove({ simulation: { world }, run: { node, at }, next }: Loss): boolean {
+  const needed = [...world.sentinels, ...(next ? [next.node] : [])];
+  return [node, ...needed].some(({ name }) => world.network.faults.has(client, name, at - fewMs, at));
 }
 
 /** Those of `docs/durable.md`, which are the only ones for a durable write. */
@@ -192,7 +198,7 @@ export const exceptions: readonly Exception[] = [
   { row: 'The master crashes or hangs', allows: precedesCrash },
   {
     row: 'The replica is at most about 100 ms behind',
-    allows: (loss) => lagsBehind(loss) && precedesFirstEvent(loss),
+    allows: (loss) => lagsBehind(loss) && (precedesFirstEvent(loss) || hasRivalFailover(loss)),
   },
   {
     row: 'Sentinel even promotes a replica that is still waiting for its first',
@@ -228,7 +234,9 @@ export const exceptions: readonly Exception[] = [
   {
     row: 'It returns to the old master when such a hold expires',
     allows: (loss) =>
-      followsExpiredHold(loss) ? loss.isShared || precedesMove(loss) : loss.isShared && missesLeader(loss),
+      followsExpiredHold(loss)
+        ? loss.isShared || precedesMove(loss)
+        : (loss.isShared || loss.run.isNamedByMajority) && missesLeader(loss),
   },
   { row: 'can leave the sentinels divided', allows: isDivided },
   {

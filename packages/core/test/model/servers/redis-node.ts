@@ -35,6 +35,7 @@ export interface Run {
   readonly down: readonly RedisNode[];
   /** See {@link Deployment.newestMasters}. */
   readonly named: readonly string[];
+  readonly isNamedByMajority: boolean;
   /** Whether the command had waited in the socket of a frozen node. */
   readonly wasUnread: boolean;
   /** Until this time, the network has dropped the packets of the client's connection. */
@@ -124,7 +125,7 @@ export class RedisNode extends Server {
     this.writes++;
     connection.writeOffset = this.propagate(35, tag);
     const reply = `:${this.list.length}`;
-    const { nodes, network } = this.world;
+    const { nodes, sentinels, network } = this.world;
     const blockedUntil = network.isOpen(client, this.name) ? connection.blockedUntil() : this.now;
     const run: Run = {
       tag,
@@ -135,6 +136,8 @@ export class RedisNode extends Server {
       lineage: this.lineage,
       down: nodes.filter((node) => node.#isMarkedDown()),
       named: this.world.newestMasters(),
+      isNamedByMajority:
+        2 * sentinels.filter((one) => one.namedMaster === this.name).length > sentinels.length,
       wasUnread: this.since === this.now,
       blockedUntil,
     };
