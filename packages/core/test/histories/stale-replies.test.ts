@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { step } from '../../src/topology/decisions.ts';
 import { confirmUntil } from '../../src/topology/holds/pending-promotion.ts';
 import { safeUntil } from '../../src/topology/holds/safe-until.ts';
 import {
@@ -12,11 +13,13 @@ import {
   keyOf,
   lost,
   polledAt,
+  publishes,
   reports,
   runHistory,
   settled,
   stage,
   start,
+  tick,
   type History,
 } from './history.ts';
 
@@ -81,6 +84,12 @@ test('the candidate is not in sync with an offset that was requested before the 
 test('replicas confirm writes for the full time, however early the first event may have arrived', () => {
   const begun = { type: 'notice', sentinel: keyOf('s1'), notice: { kind: 'begun' }, lateMs: 5000 } as const;
   expect(confirmUntil(runHistory([...settled, [6000, () => begun]]).end)).toBe(6500);
+});
+
+test('a stall after the first event does not count towards that time', () => {
+  const { end } = runHistory([...settled, [6000, publishes('s1', { kind: 'begun' })]]);
+  const [resumed] = step(end, tick(7500), 7500);
+  expect(confirmUntil(resumed)).toBe(8000);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 import type { Topology } from '../state/topology.ts';
 
 /**
- * While a hold or discovery can time out, the rules run at least this often. A gap of twice that means that the process
+ * While a hold, the start of a failover or discovery can time out, the rules run at least this often. A gap of twice that means that the process
  * was stalled. The timeout of discovery is short, and barely covers the handshake with a distant sentinel.
  */
 function heartbeatMs({ master }: Topology): number {
@@ -10,8 +10,8 @@ function heartbeatMs({ master }: Topology): number {
 
 /**
  * Extends the timeouts of a hold by the time in which the process did not run. Otherwise a hold could expire during a stall,
- * before the resolver has seen the promotion, and traffic would return to a replaced master. The same goes for
- * discovery, since applications often stall while they start.
+ * before the resolver has seen the promotion, and traffic would return to a replaced master. The same goes for the
+ * confirmation of writes, which begins at the first event, and for discovery, since applications often stall while they start.
  */
 export function discountStall(topology: Topology, now: number): Topology {
   const gapMs = now - topology.decidedAt;
@@ -39,7 +39,8 @@ export function nextHeartbeatAt(topology: Topology): number {
 }
 
 function canTimeOut(topology: Topology): boolean {
-  const { hold } = topology;
+  const { hold, failoverStart } = topology;
+  if (failoverStart) return true;
   return (hold !== undefined && Math.min(hold.until, hold.reportAt) !== Infinity) || isDiscovering(topology);
 }
 
