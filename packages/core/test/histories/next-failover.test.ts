@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { step } from '../../src/topology/decisions.ts';
 import { confirmUntil } from '../../src/topology/holds/pending-promotion.ts';
+import { safeUntil } from '../../src/topology/holds/safe-until.ts';
 import {
   A,
   B,
@@ -122,4 +123,10 @@ test.each([
     [5005, report, reports('s1', B, 2), isMaster(B)],
   ]);
   expect([end.master, confirmUntil(end)]).toEqual([B, until]);
+});
+
+test('the selection of a second failover makes no reply of the first master safe', () => {
+  const replaced: History = [...settled, [5000, ...first], [5010, reports('s1', B, 2), reports('s3', B, 2)]];
+  const { end } = runHistory([...replaced, [5300, stage('s2', 'selected', C)]]);
+  expect([end.master, safeUntil(end)]).toEqual([A, -Infinity]);
 });

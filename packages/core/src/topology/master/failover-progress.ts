@@ -130,6 +130,8 @@ function recordFailover(
     return topology.failoverStart?.leader === leader ? { ...topology, failoverStart: undefined } : topology;
   const known = topology.failover;
   const same = known?.leader === leader && sameAddress(known.candidate, candidate);
+  // Replies are safe until shortly after a selection, but not if an earlier failover has already replaced the master.
+  const isFirst = !topology.holdCauses.some(({ kind }) => kind === 'announced' || kind === 'replaced');
   const failover: Failover = {
     leader,
     leaderLost: false,
@@ -138,7 +140,7 @@ function recordFailover(
     since: same ? known.since : now,
     selectedAt:
       (same ? known.selectedAt : undefined) ??
-      (stage === 'selected' ? now - lateMs - oneWayLatencyMs(topology, leader) : undefined),
+      (stage === 'selected' && isFirst ? now - lateMs - oneWayLatencyMs(topology, leader) : undefined),
     promotingSince: (same ? known.promotingSince : undefined) ?? (stage === 'selected' ? undefined : now),
     confirmedAt: (same ? known.confirmedAt : undefined) ?? (stage === 'promoted' ? now : undefined),
     promotedAt: same ? known.promotedAt : undefined,
