@@ -1,8 +1,9 @@
 import type { Topology } from '../state/topology.ts';
 
 /**
- * While a hold, the start of a failover or discovery can time out, the rules run at least this often. A gap of twice that means that the process
- * was stalled. The timeout of discovery is short, and barely covers the handshake with a distant sentinel.
+ * While a hold, the start of a failover or discovery can time out, the rules run at least this often. A gap of twice that
+ * means that the process was stalled. The timeout of discovery is short, and barely covers the handshake with a distant
+ * sentinel.
  */
 function heartbeatMs({ master }: Topology): number {
   return master ? 100 : 10;
