@@ -89,7 +89,13 @@ test('replicas confirm writes for the full time, however early the first event m
 test('a stall after the first event does not count towards that time', () => {
   const { end } = runHistory([...settled, [6000, publishes('s1', { kind: 'begun' })]]);
   const [resumed] = step(end, tick(7500), 7500);
-  expect(confirmUntil(resumed)).toBe(8000);
+  expect(confirmUntil(resumed)).toBe(7800);
+});
+
+test('that time also ends in a process that stalls again and again', () => {
+  let { end } = runHistory([...settled, [6000, publishes('s1', { kind: 'begun' })]]);
+  for (let now = 6250; now <= 8000; now += 250) [end] = step(end, tick(now), now);
+  expect(confirmUntil(end)).toBe(-Infinity);
 });
 
 test.each([

@@ -23,14 +23,14 @@ export function discountStall(topology: Topology, now: number): Topology {
       ? { ...cause, since: cause.since + gapMs, until: cause.until + gapMs }
       : cause,
   );
-  // Part of each gap counts, so that discovery also ends in a process that is always busy.
+  // Part of each gap counts, so that discovery and the confirmation also end in a process that is always busy.
   const firstReportAt = isDiscovering(topology)
     ? (topology.firstReportAt ?? 0) + stallMs
     : topology.firstReportAt;
   const hold = topology.hold && { ...topology.hold, reportAt: topology.hold.reportAt + gapMs };
   const failoverStart = topology.failoverStart && {
     ...topology.failoverStart,
-    readAt: topology.failoverStart.readAt + gapMs,
+    readAt: topology.failoverStart.readAt + (hold ? gapMs : stallMs),
   };
   return { ...topology, hold, holdCauses, failoverStart, firstReportAt, decidedAt: now };
 }
