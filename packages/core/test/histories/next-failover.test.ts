@@ -20,6 +20,7 @@ import {
   settled,
   stage,
   start,
+  threeSentinels,
   type History,
 } from './history.ts';
 
@@ -129,4 +130,12 @@ test('the selection of a second failover makes no reply of the first master safe
   const replaced: History = [...settled, [5000, ...first], [5010, reports('s1', B, 2), reports('s3', B, 2)]];
   const { end } = runHistory([...replaced, [5300, stage('s2', 'selected', C)]]);
   expect([end.master, safeUntil(end)]).toEqual([A, -Infinity]);
+});
+
+test('the selection of a failover counts again once the sentinels have returned to the master', () => {
+  const allReport = (master: typeof A, epoch: number) =>
+    threeSentinels.map((one) => reports(one, master, epoch));
+  const undone: History = [...settled, [100, ...allReport(B, 2)], [5000, ...allReport(A, 3), isMaster(A)]];
+  const { end } = runHistory([...undone, [9000, stage('s2', 'selected', C)]]);
+  expect(end.failover?.selectedAt).toBe(9000);
 });

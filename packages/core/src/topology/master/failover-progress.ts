@@ -1,7 +1,7 @@
 import { sameAddress, type NodeAddress } from '../../address.ts';
 import type { FailoverStage, Notice, Report } from '../replies/sentinel-messages.ts';
 import { reportingSentinels } from '../state/consensus.ts';
-import { isMaster, isPromotionSent, oneWayLatencyMs } from '../state/selectors.ts';
+import { announced, isMaster, isPromotionSent, oneWayLatencyMs } from '../state/selectors.ts';
 import type { Failover, Provisional, Topology } from '../state/topology.ts';
 import { beginOutage } from './master-outage.ts';
 
@@ -131,7 +131,7 @@ function recordFailover(
   const known = topology.failover;
   const same = known?.leader === leader && sameAddress(known.candidate, candidate);
   // Replies are safe until shortly after a selection, but not if an earlier failover has already replaced the master.
-  const isFirst = !topology.holdCauses.some(({ kind }) => kind === 'announced' || kind === 'replaced');
+  const isFirst = !announced(topology, now) && !topology.holdCauses.some(({ kind }) => kind === 'replaced');
   const failover: Failover = {
     leader,
     leaderLost: false,
