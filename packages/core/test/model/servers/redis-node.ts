@@ -149,7 +149,10 @@ export class RedisNode extends Server {
 
   #isMarkedDown(): boolean {
     const recent = [...this.markedDownAt.values()].filter((at) => this.now - at < markMs);
-    return 2 * recent.length > this.world.sentinels.filter(({ state }) => state === 'up').length;
+    const running = this.world.sentinels.filter(({ state }) => state === 'up');
+    // A sentinel that was reset does not learn of a node that is down.
+    const unaware = running.filter(({ nodes }) => !nodes.has(this.name));
+    return recent.length > 0 && 2 * (recent.length + unaware.length) > running.length;
   }
 
   /** Adds to the replication stream of a master, and returns the offset. */
