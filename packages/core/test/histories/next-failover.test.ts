@@ -101,6 +101,20 @@ cases('without a stall, traffic', [
   },
 ]);
 
+cases(
+  'with two leaders at once, traffic stays held for the first if the second',
+  Object.entries({ 'is reset': reports('s2', A, 1), aborts: aborted('s2') }).map(([title, observation]) => ({
+    title,
+    history: [
+      ...settled,
+      [5000, reports('s1', A, 1, { failover: { stage: 'waiting', candidate: B } })],
+      [5050, stage('s2', 'waiting', C)],
+      [5300, isMaster(A), observation],
+    ] satisfies History,
+    actions: held,
+  })),
+);
+
 test('a failover back to the current master needs no confirmation once it has a candidate', () => {
   const { end } = runHistory([
     ...settled,
@@ -132,10 +146,20 @@ test('the selection of a second failover makes no reply of the first master safe
   expect([end.master, safeUntil(end)]).toEqual([A, -Infinity]);
 });
 
+test('traffic does not move early to the second candidate if only an event has announced the first', () => {
+  const selected = [stage('s1', 'selected', C), stage('s1', 'waiting', C)];
+  const { end } = runHistory([...settled, [5000, ...first], [5300, ...selected], [5310, isMaster(C)]]);
+  expect([end.master, safeUntil(end)]).toEqual([A, -Infinity]);
+});
+
 test('the selection of a failover counts again once the sentinels have returned to the master', () => {
   const allReport = (master: typeof A, epoch: number) =>
     threeSentinels.map((one) => reports(one, master, epoch));
-  const undone: History = [...settled, [100, ...allReport(B, 2)], [5000, ...allReport(A, 3), isMaster(A)]];
+  const undone: History = [
+    ...settled,
+    [100, publishes('s1', { kind: 'switched', from: A, to: B }), ...allReport(B, 2)],
+    [5000, publishes('s1', { kind: 'switched', from: B, to: A }), ...allReport(A, 3), isMaster(A)],
+  ];
   const { end } = runHistory([...undone, [9000, stage('s2', 'selected', C)]]);
   expect(end.failover?.selectedAt).toBe(9000);
 });

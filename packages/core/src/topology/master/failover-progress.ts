@@ -113,8 +113,8 @@ export function recordNotice(
 }
 
 function recordAnnouncement(topology: Topology, to: NodeAddress, now: number): Topology {
-  const { announcement } = topology;
-  const isKnown = isMaster(topology, to) || (announcement && sameAddress(announcement.to, to));
+  if (isMaster(topology, to)) return { ...topology, announcement: undefined };
+  const isKnown = topology.announcement && sameAddress(topology.announcement.to, to);
   return isKnown ? topology : { ...topology, announcement: { to, at: now } };
 }
 
@@ -130,8 +130,8 @@ function recordFailover(
     return topology.failoverStart?.leader === leader ? { ...topology, failoverStart: undefined } : topology;
   const known = topology.failover;
   const same = known?.leader === leader && sameAddress(known.candidate, candidate);
-  // Replies are safe until shortly after a selection, but not if an earlier failover has already replaced the master.
-  const isFirst = !announced(topology, now) && !topology.holdCauses.some(({ kind }) => kind === 'replaced');
+  // A selection makes replies safe and allows an early move, unless an earlier failover has replaced the master.
+  const isFirst = !hasOtherSuccessor(topology, candidate, now);
   const failover: Failover = {
     leader,
     leaderLost: false,
@@ -150,4 +150,11 @@ function recordFailover(
     topology.abandoned && sameAddress(topology.abandoned, candidate) ? undefined : topology.abandoned;
   const announcement = stage === 'selected' ? undefined : topology.announcement;
   return { ...topology, failover, failoverStart: undefined, abandoned, announcement };
+}
+
+/** After a stall, the `+switch-master` of the earlier failover can be read before any report shows it. */
+function hasOtherSuccessor(topology: Topology, candidate: NodeAddress, now: number): boolean {
+  const { announcement, holdCauses } = topology;
+  if (announcement && !sameAddress(announcement.to, candidate)) return true;
+  return announced(topology, now) !== undefined || holdCauses.some(({ kind }) => kind === 'replaced');
 }

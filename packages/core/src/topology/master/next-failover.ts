@@ -41,16 +41,16 @@ function isAbout(notice: Notice, node: NodeAddress): boolean {
   return notice.kind === 'switched' && sameAddress(notice.to, node);
 }
 
-/** To be called after a move. Records any failover that replaces the new master. */
-export function resumeNextFailover(moved: Topology, now: number): Topology {
-  return reportingSentinels(moved.sentinels).reduce((topology, [key, report]) => {
+/** To be called when the recorded failover has ended. Records any other failover that replaces the master. */
+export function resumeNextFailover(ended: Topology, now: number): Topology {
+  return reportingSentinels(ended.sentinels).reduce((topology, [key, report]) => {
     const isCurrent =
-      report.configEpoch > moved.configEpoch || (report.master && isMaster(moved, report.master));
+      report.configEpoch > ended.configEpoch || (report.master && isMaster(ended, report.master));
     if (!report.leading || !isCurrent) return topology;
     if (report.failover) return recordReportedFailover(topology, key, report, now);
-    const event = moved.sentinels.get(key)?.lastEvent;
+    const event = ended.sentinels.get(key)?.lastEvent;
     return event
       ? recordNotice(topology, key, event.notice, now, now - event.readAt + event.lateMs)
       : topology;
-  }, moved);
+  }, ended);
 }
