@@ -152,14 +152,20 @@ test('traffic does not move early to the second candidate if only an event has a
   expect([end.master, safeUntil(end)]).toEqual([A, -Infinity]);
 });
 
-test('the selection of a failover counts again once the sentinels have returned to the master', () => {
-  const allReport = (master: typeof A, epoch: number) =>
-    threeSentinels.map((one) => reports(one, master, epoch));
-  const undone: History = [
-    ...settled,
-    [100, publishes('s1', { kind: 'switched', from: A, to: B }), ...allReport(B, 2)],
-    [5000, publishes('s1', { kind: 'switched', from: B, to: A }), ...allReport(A, 3), isMaster(A)],
-  ];
-  const { end } = runHistory([...undone, [9000, stage('s2', 'selected', C)]]);
+const allReport = (master: typeof A, epoch: number) =>
+  threeSentinels.map((one) => reports(one, master, epoch));
+const switched = (from: typeof A, to: typeof A) => publishes('s1', { kind: 'switched', from, to });
+
+test.each<[string, History]>([
+  [
+    'the reports',
+    [
+      [100, switched(A, B), ...allReport(B, 2)],
+      [5000, ...allReport(A, 3), isMaster(A)],
+    ],
+  ],
+  ['an event', [[5000, switched(A, B), switched(B, A)]]],
+])('the selection of a failover counts again after a return to the master, known from %s', (_, undone) => {
+  const { end } = runHistory([...settled, ...undone, [9000, stage('s2', 'selected', C)]]);
   expect(end.failover?.selectedAt).toBe(9000);
 });

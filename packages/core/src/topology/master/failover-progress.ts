@@ -152,9 +152,13 @@ function recordFailover(
   return { ...topology, failover, failoverStart: undefined, abandoned, announcement };
 }
 
-/** After a stall, the `+switch-master` of the earlier failover can be read before any report shows it. */
 function hasOtherSuccessor(topology: Topology, candidate: NodeAddress, now: number): boolean {
-  const { announcement, holdCauses } = topology;
-  if (announcement && !sameAddress(announcement.to, candidate)) return true;
-  return announced(topology, now) !== undefined || holdCauses.some(({ kind }) => kind === 'replaced');
+  const { announcement, holdCauses, sentinels } = topology;
+  if (announced(topology, now) || holdCauses.some(({ kind }) => kind === 'replaced')) return true;
+  // After a stall, `+switch-master` can be read before any report shows it. It counts until all reports are newer.
+  return (
+    announcement !== undefined &&
+    !sameAddress(announcement.to, candidate) &&
+    reportingSentinels(sentinels).some(([, { askedAt }]) => askedAt <= announcement.at)
+  );
 }
