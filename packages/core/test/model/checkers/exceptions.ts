@@ -156,8 +156,9 @@ function followsDemotion({ simulation: { world }, run, next }: Loss): boolean {
   );
 }
 
-/** Whether the move was late, because a server was hard to reach, or the old master had only just returned. */
-function precedesLateMove({ simulation: { world }, run: { node, at }, next }: Loss): boolean {
+/** Whether the move was late, because a server was hard to reach, or the old master or the process had only just returned. */
+function precedesLateMove({ simulation: { world, process }, run: { node, at }, next }: Loss): boolean {
+  if (process.stops.some(({ from, to }) => from < at && at < to + fewMs)) return true;
   const needed = [...world.sentinels, ...(next ? [next.node] : [])];
   return [node, ...needed].some(({ name }) => world.network.faults.has(client, name, at - fewMs, at));
 }
@@ -182,14 +183,17 @@ export const durableExceptions: readonly Exception[] = [
   },
   {
     row: 'The candidate has a replica of its own',
-    allows: ({ undone, run }) => undone !== undefined && !run.lineage.includes(undone),
+    allows: ({ undone, run }) => undone?.hadReplica === true && run.at <= (undone.failover?.announcedAt ?? 0),
   },
   { row: 'divided sentinels', allows: isDivided },
   {
     row: 'a `REPLICAOF` that discards it',
     allows: ({ simulation: { world }, run, next }) => {
       const until = next && next.at > run.at ? next.at : Infinity;
-      return world.demotions.some(({ name, at }) => name === run.node.name && at > run.at && at < until);
+      const demotedAt = world.demotions.flatMap(({ name, at }) => (name === run.node.name ? [at] : []));
+      // The operator may also have redirected the replica that was promoted next.
+      const redirectedAt = next?.lagMs === Infinity ? world.reconfiguredAt : [];
+      return [...demotedAt, ...redirectedAt].some((at) => at > run.at && at < until);
     },
   },
 ];

@@ -83,7 +83,7 @@ function selectionOf({ world, history }: Simulation, { node, at }: Run): Promoti
     history.options.switchOn === 'announcement'
   )
     return undefined;
-  return { node, at: failover.selectedAt, failover, lagMs: Infinity };
+  return { node, at: failover.selectedAt, failover, lagMs: Infinity, hadReplica: true };
 }
 
 /** The row "A sentinel or the new master fails during a failover" allows the writes of an early move that is undone. */
@@ -156,8 +156,12 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   const { client: kind } = write.writer.setup;
   if (kind === 'durable' || history.options.hold === false) return true;
   // The process has missed a whole failover, so the offsets of the master say nothing about the write.
-  const secondAt = world.promotions[1]?.at ?? Infinity;
-  if (process.stops.some(({ from, to }) => from < secondAt && to > secondAt)) return true;
+  const [first, second] = world.promotions.map(({ at }) =>
+    process.stops.find(({ from, to }) => from < at && to > at),
+  );
+  if (second) return true;
+  // The write was sent before the events were read, and the move closed the connection before the old master read it.
+  if (!run && first && write.calledAt < first.to + pollMs) return write.calledAt >= first.from;
   const next = run && world.promotions[run.lineage.length];
   if (!run || !next?.failover) return false;
   const { startedAt, selectedAt, knownAt } = next.failover;

@@ -211,11 +211,11 @@ class Operator {
     const { world } = simulation;
     world.onPublish = (channel) => this.#reach(channel);
     // A sentinel that still takes the candidate for a former master demotes it. That is no planned failover any more.
-    world.clock.every(5, () => {
-      if (world.node(this.#master).isMaster) return;
-      simulation.judge(world.node(this.#master));
-      simulation.process.exit();
-    });
+    world.onDemotion = () =>
+      world.clock.after(0, () => {
+        simulation.judge(world.node(this.#master));
+        simulation.process.exit();
+      });
   }
 
   /** The node that was promoted last. */

@@ -63,6 +63,8 @@ export class Deployment {
   socketCount = 0;
   observer: Record<'chosen' | 'promoted', (failover: Failover) => void> | undefined;
   onPublish: ((channel: string) => void) | undefined;
+  /** Called when the node that was promoted last becomes a replica. */
+  onDemotion: (() => void) | undefined;
   readonly #triggeredFaults: TriggeredFault[] = [];
   #faultsCleared = false;
 

@@ -20,6 +20,8 @@ export interface Promotion {
   readonly failover: Failover | undefined;
   /** How far the replica has been behind the failover's master. `Infinity` if it had no link to it. */
   readonly lagMs: number;
+  /** Whether the node already had a replica of its own. */
+  readonly hadReplica: boolean;
 }
 
 /** One execution of `RPUSH`. */
@@ -181,8 +183,10 @@ export class RedisNode extends Server {
       if (this.isMaster && this.world.newestMasters().includes(this.name))
         this.world.demotions.push({ name: this.name, of, at: this.now });
       // Without a master, the deployment is down until the next promotion.
-      if (this.world.promotions.at(-1)?.node === this)
+      if (this.world.promotions.at(-1)?.node === this) {
         this.world.network.faults.begin('demoted', affecting(this.name));
+        this.world.onDemotion?.();
+      }
       this.of = of;
       this.#connect();
     });
@@ -234,7 +238,7 @@ export class RedisNode extends Server {
   #promote(failover: Failover | undefined): void {
     const link = this.#link;
     const lagMs = link?.acknowledged && link.master.name === failover?.master ? link.slowestMs : Infinity;
-    const promotion = { node: this, at: this.now, failover, lagMs };
+    const promotion = { node: this, at: this.now, failover, lagMs, hadReplica: this.links.size > 0 };
     if (failover) this.world.observer?.promoted(failover);
     this.world.promotions.push(promotion);
     this.world.network.faults.end('demoted');
