@@ -162,8 +162,9 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   if (second) return true;
   // The write was sent before the events were read, and the move closed the connection before the old master read it.
   if (!run && first && write.calledAt < first.to + pollMs) return write.calledAt >= first.from;
-  const next = run && world.promotions[run.lineage.length];
-  if (!run || !next?.failover) return false;
+  if (!run) return precedesPause(world, write);
+  const next = world.promotions[run.lineage.length];
+  if (!next?.failover) return false;
   const { startedAt, selectedAt, knownAt } = next.failover;
   const latencyMs = world.network.maxLatencyMs(run.node.name);
   const { silentSince } = run.node;
@@ -179,6 +180,14 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   // If the hold begins early, there is no poll until the selection.
   const polledAt = next.lagMs > leadMs ? Math.max(run.at, selectedAt) : run.at;
   return hasPaused || stops.length > 0 || polledAt + 4 * latencyMs + pollMs + next.lagMs > next.at;
+}
+
+/** Whether the write was sent to a master that then paused, and had not read it when the move closed the connection. */
+function precedesPause(world: Simulation['world'], { calledAt }: Write): boolean {
+  return world.promotions.some(({ at, failover }) => {
+    const pausedAt = failover ? world.node(failover.master).silentSince : 0;
+    return calledAt < at && pausedAt > (failover?.startedAt ?? Infinity) && pausedAt < at;
+  });
 }
 
 function describe({ tag, writer, calledAt, reply }: Write, runs: readonly Run[]): string {
