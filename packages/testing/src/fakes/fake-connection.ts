@@ -4,6 +4,8 @@ import { type FakeReply, encodeReply, encodePush, type Protocol } from './reply.
 import { reset } from '../wire/reset.ts';
 import { RespParser } from '../wire/resp.ts';
 
+const tlsHandshakeRecord = 0x16;
+
 /** Handles the commands of a connection to a fake server. */
 export interface FakeConnectionOwner {
   /** Returns the encoded reply. The connection's next command waits for it. */
@@ -24,6 +26,7 @@ export class FakeConnection {
   readonly #socket: Socket;
   readonly #parser = new RespParser();
   #last: Promise<void> = Promise.resolve();
+  #isTlsHandshake: boolean | undefined;
 
   constructor(id: number, socket: Socket, authenticated: boolean, owner: FakeConnectionOwner) {
     this.id = id;
@@ -62,6 +65,9 @@ export class FakeConnection {
   }
 
   #parse(bytes: Buffer): ReturnType<RespParser['push']> {
+    // A real server never replies to a TLS handshake, whose random bytes can look like the end of a line.
+    this.#isTlsHandshake ??= bytes[0] === tlsHandshakeRecord;
+    if (this.#isTlsHandshake) return [];
     try {
       return this.#parser.push(bytes);
     } catch {

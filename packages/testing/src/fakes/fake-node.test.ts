@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { eventually } from '../eventually.ts';
 import { type FakeNode, startFakeNode } from './fake-node.ts';
@@ -29,6 +31,11 @@ describe('FakeNode', () => {
     node.replicas = [{ host: '10.0.0.2', port: 6380 }];
     node.offset = 7;
     expect(await client.command('ROLE')).toEqual(['master', 7, [['10.0.0.2', '6380', '7']]]);
+  });
+
+  test('ignores a TLS handshake, even if its random bytes contain a line ending', async () => {
+    const socket = connect(node.port, node.host).end(Buffer.from('\x16\x03\x01\x00\r\n', 'latin1'));
+    await expect(once(socket.resume(), 'close')).resolves.toEqual([false]);
   });
 
   test('reports its role in INFO and HELLO', async () => {
