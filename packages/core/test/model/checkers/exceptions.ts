@@ -156,9 +156,17 @@ function followsDemotion({ simulation: { world }, run, next }: Loss): boolean {
   );
 }
 
-/** Whether the move was late, because a server was hard to reach, or the old master or the process had only just returned. */
-function precedesLateMove({ simulation: { world, process }, run: { node, at }, next }: Loss): boolean {
-  if (process.stops.some(({ from, to }) => from < at && at < to + fewMs)) return true;
+/** Whether the write ran just after a stall, during which the sentinels announced the replacement of its node. */
+function followsMissedAnnouncement({ simulation: { world, process }, run: { node, at } }: Loss): boolean {
+  const stalls = process.stops.filter(({ from, to }) => from < at && at < to + fewMs);
+  return world.failovers.some(
+    ({ master, announcedAt }) =>
+      master === node.name && stalls.some(({ from, to }) => from < announcedAt && announcedAt < to),
+  );
+}
+
+/** Whether the move was late, because a server was hard to reach, or the old master had only just returned. */
+function precedesLateMove({ simulation: { world }, run: { node, at }, next }: Loss): boolean {
   const needed = [...world.sentinels, ...(next ? [next.node] : [])];
   return [node, ...needed].some(({ name }) => world.network.faults.has(client, name, at - fewMs, at));
 }
@@ -223,7 +231,9 @@ export const exceptions: readonly Exception[] = [
     row: 'The option `hold` is not `false`',
     allows: (loss) =>
       loss.simulation.history.options.hold === false &&
-      (precedesMove(loss) || loss.isShared || loss.undone !== undefined || precedesLateMove(loss)),
+      (loss.isShared ||
+        loss.undone !== undefined ||
+        [precedesMove, precedesLateMove, followsMissedAnnouncement].some((allows) => allows(loss))),
   },
   {
     row: 'The resolver is connected to the leader',

@@ -1,4 +1,5 @@
 import { client } from '../base/network.ts';
+import { encode } from '../base/resp.ts';
 import type { Write } from '../client/writer.ts';
 import type { Promotion, RedisNode, Run } from '../servers/redis-node.ts';
 import type { Simulation } from '../simulation.ts';
@@ -162,7 +163,7 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   if (second) return true;
   // The write was sent before the events were read, and the move closed the connection before the old master read it.
   if (!run && first && write.calledAt < first.to + pollMs) return write.calledAt >= first.from;
-  if (!run) return precedesPause(world, write);
+  if (!run) return arrivedDuringPause(world, write);
   const next = world.promotions[run.lineage.length];
   if (!next?.failover) return false;
   const { startedAt, selectedAt, knownAt } = next.failover;
@@ -182,11 +183,12 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   return hasPaused || stops.length > 0 || polledAt + 4 * latencyMs + pollMs + next.lagMs > next.at;
 }
 
-/** Whether the write was sent to a master that then paused, and had not read it when the move closed the connection. */
-function precedesPause(world: Simulation['world'], { calledAt }: Write): boolean {
+/** Whether the write was sent before the promotion to a master that had paused since the first event. */
+function arrivedDuringPause(world: Simulation['world'], { tag, calledAt }: Write): boolean {
   return world.promotions.some(({ at, failover }) => {
-    const pausedAt = failover ? world.node(failover.master).silentSince : 0;
-    return calledAt < at && pausedAt > (failover?.startedAt ?? Infinity) && pausedAt < at;
+    if (!failover || calledAt >= at) return false;
+    const { silentSince, receivedWhileFrozen } = world.node(failover.master);
+    return silentSince > failover.startedAt && silentSince < at && receivedWhileFrozen.includes(encode(tag));
   });
 }
 

@@ -95,7 +95,7 @@ export class Socket extends Duplex implements Pollable {
     const text = chunks.map(({ chunk }) => chunk.toString('latin1')).join('');
     this.#process.mayStall('instruction');
     this.#log('write', text);
-    this.#toServer(() => this.#server.read(this.#connection, text));
+    this.#up.push(() => this.#server.receiveCommands(this.#connection, text));
     this.#hasWritten ||= text.includes('RPUSH');
     if (text.includes('ROLE')) this.#process.mayStall('poll');
     if (text.includes('MASTER')) this.#process.mayStall('query');

@@ -35,6 +35,8 @@ export abstract class Server {
   silentSince = 0;
   /** Whether it has frozen before it could send its last replies. */
   isHung = false;
+  /** What the client has sent to the server while it was frozen. */
+  receivedWhileFrozen = '';
   ip: string;
   readonly connections: Set<Connection> = new Set<Connection>();
   /** The failover that this server leads. */
@@ -62,8 +64,13 @@ export abstract class Server {
     else if (this.state === 'frozen') this.#unread.push(read);
   }
 
+  receiveCommands(connection: Connection, text: string): void {
+    if (this.state === 'frozen') this.receivedWhileFrozen += text;
+    this.receive(() => this.#read(connection, text));
+  }
+
   /** Runs the commands in `text`. Core writes whole commands, and no argument here contains a line break. */
-  read(connection: Connection, text: string): void {
+  #read(connection: Connection, text: string): void {
     if (!this.connections.has(connection)) return;
     const lines = text.split('\r\n');
     for (let at = 0; at < lines.length - 1; at++) {
