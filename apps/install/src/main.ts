@@ -90,7 +90,7 @@ for (const { adapter, library } of unmodifiedApps) {
     await using project = await TempProject.create([library]);
     const names = ['core', adapter, 'cache-manager'].map((name) => `@switchmaster/${name}`);
     await project.shell(fromTarballs(`npm install ${names.join(' ')}`));
-    for (const app of tracedApps(adapter)) await expectTraced(project, withClusterAddresses(app));
+    await expectTraced(project, tracedApps(adapter).map(withClusterAddresses));
   });
 }
 
