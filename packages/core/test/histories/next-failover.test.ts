@@ -9,6 +9,7 @@ import {
   aborted,
   cases,
   isMaster,
+  isReplicaOf,
   keyOf,
   lost,
   promoted,
@@ -67,6 +68,17 @@ cases('after a stall through two failovers, traffic', [
       [5020, reports('s2', C, 3), isMaster(C)],
     ],
     actions: [...held, '5020 move A→C announcement'],
+  },
+  {
+    title: 'does not follow a report of the first once the old master has led to the second candidate',
+    history: [
+      ...settled,
+      [5000, ...first, second],
+      [5005, reports('s1', A, 1), isReplicaOf(A, C), isMaster(C)],
+      announcement,
+      [5020, ...threeSentinels.map((one) => reports(one, C, 3))],
+    ],
+    actions: [...held, '5005 move A→C demotion', '5010 hold announced', '5020 release confirmed'],
   },
   ...Object.entries({ aborts: aborted, 'is lost': lost, 'sends an invalid reply': queryFails }).map(
     ([what, observation]) => ({

@@ -26,13 +26,14 @@ export function recordLastEvent(
 export function awaitedSentinels(topology: Topology, to: NodeAddress): string[] {
   // With holds disabled, waiting would send writes to the old master.
   if (!areHoldsEnabled(topology)) return [];
-  // The last move has accounted for the events before it, and no failover of a node begins before its selection.
-  const { failover, movedAt = -Infinity } = topology;
+  // No failover of a node begins before its selection, and an early move has accounted for the events of its leader.
+  const { failover, provisional } = topology;
   const selectedAt = failover && sameAddress(failover.candidate, to) ? failover.selectedAt : undefined;
-  const knownThrough = Math.max(movedAt, selectedAt ?? -Infinity);
   return [...topology.sentinels].flatMap(([key, { lastEvent, report, error }]) => {
     if (lastEvent === undefined || error || isAbout(lastEvent.notice, to)) return [];
-    return Math.max(knownThrough, report?.askedAt ?? -Infinity) >= lastEvent.readAt ? [] : [key];
+    const followedAt = provisional?.leader === key ? provisional.since : undefined;
+    const knownThrough = [report?.askedAt, selectedAt, followedAt];
+    return knownThrough.some((at) => at !== undefined && at >= lastEvent.readAt) ? [] : [key];
   });
 }
 
