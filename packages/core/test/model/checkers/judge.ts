@@ -43,7 +43,7 @@ export function judge(
       if (write.reply?.startsWith(':') && !run)
         checker.fail('a write runs once', `${describe(write, own)}, which no node sent`);
       if (run && count === 0) losses.push(lossOf(simulation, write, run, master, reference));
-      checkRuns(simulation, write, own, count);
+      checkRuns(simulation, write, own, count, master);
     }
     const isDurable = setup.client === 'durable';
     if (losses.length > 0) remarks.add(`lost a write of a client ${isDurable ? 'with' : 'without'} durable`);
@@ -129,9 +129,16 @@ function isInterrupted(
 }
 
 /** The columns "can run twice" and "the application sees". */
-function checkRuns(simulation: Simulation, write: Write, runs: readonly Run[], copies: number): void {
+function checkRuns(
+  simulation: Simulation,
+  write: Write,
+  runs: readonly Run[],
+  copies: number,
+  master: RedisNode,
+): void {
   const { reply = ':', writer } = write;
-  const isRefused = /^-(READONLY|NOREPLICAS)/.test(reply);
+  const isRefused =
+    /^-(READONLY|NOREPLICAS)/.test(reply) && !spansUndoneFailover(simulation, write, runs, master);
   if (copies > (writer.setup.resends ? Infinity : isRefused ? 0 : 1))
     simulation.checker.fail(
       'a write runs once',
@@ -143,6 +150,19 @@ function checkRuns(simulation: Simulation, write: Write, runs: readonly Run[], c
     ((copies > 1 || inDoubt.test(reply)) && mayBeInDoubt(simulation, write, runs));
   if (!isExpected)
     simulation.checker.fail(copies > 1 ? 'a write runs once' : 'only a pause', describe(write, runs));
+}
+
+/** "A write in flight can fail and still take effect": the new master refuses it, and the old one's data is kept after all. */
+function spansUndoneFailover(
+  { world }: Simulation,
+  { repliedAt = 0 }: Write,
+  [run]: readonly Run[],
+  master: RedisNode,
+): boolean {
+  const next = world.promotions.find(
+    ({ at, failover }) => run && failover?.master === run.node.name && at > run.at,
+  );
+  return next !== undefined && next.at < repliedAt && !master.lineage.includes(next);
 }
 
 /** Whether the error comes from `min-replicas-to-write`, or from the client's own timeout. */
@@ -162,7 +182,8 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   );
   if (second) return true;
   // The write was sent before the events were read, and the move closed the connection before the old master read it.
-  if (!run && first && write.calledAt < first.to + pollMs) return write.calledAt >= first.from;
+  if (!run && first && write.calledAt < nextPollAt(process.stops, first.to))
+    return write.calledAt >= first.from;
   if (!run) return arrivedDuringPause(world, write);
   const next = world.promotions[run.lineage.length];
   if (!next?.failover) return false;
@@ -181,6 +202,11 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   // If the hold begins early, there is no poll until the selection.
   const polledAt = next.lagMs > leadMs ? Math.max(run.at, selectedAt) : run.at;
   return hasPaused || stops.length > 0 || polledAt + 4 * latencyMs + pollMs + next.lagMs > next.at;
+}
+
+/** By when the process has read its sockets after a stall, which another one can follow at once. */
+function nextPollAt(stops: Simulation['process']['stops'], resumedAt: number): number {
+  return stops.reduce((at, { from, to }) => (from < at ? Math.max(at, to + pollMs) : at), resumedAt + pollMs);
 }
 
 /** Whether the write was sent before the promotion to a master that had paused since the first event. */
