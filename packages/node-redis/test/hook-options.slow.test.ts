@@ -2,6 +2,7 @@
 // library with and without its preload hook, and expects the same outcome. The deliberate differences follow the table.
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import { hasLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { startCluster, type Address, type Cluster } from '@switchmaster/testing';
 import { Redis, SentinelConnector } from 'ioredis';
 import * as redis from 'redis';
@@ -49,11 +50,14 @@ function nodeRedis(mode: Mode, options: object): Promise<Sentinel> {
   return client.on('error', ignore).connect() as Promise<Sentinel>;
 }
 
+/** Clients of other tests keep dialing closed ports of 127.0.0.1, which a new listener there can be given. */
+const ownHost = hasLoopbacks ? '127.0.0.77' : '127.0.0.1';
+
 async function listen(onSocket: (socket: Socket) => void): Promise<Address> {
-  const server = createServer((socket) => onSocket(socket.on('error', ignore))).listen(0, '127.0.0.1');
+  const server = createServer((socket) => onSocket(socket.on('error', ignore))).listen(0, ownHost);
   onTestFinished(() => void server.close());
   await once(server, 'listening');
-  return { host: '127.0.0.1', port: (server.address() as AddressInfo).port };
+  return { host: ownHost, port: (server.address() as AddressInfo).port };
 }
 
 const masterAt = (address: Address): object => ({ [`${master.host}:${master.port}`]: address });
