@@ -182,9 +182,9 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   );
   if (second) return true;
   // The write was sent before the events were read, and the move closed the connection before the old master read it.
-  if (!run && first && write.calledAt < nextPollAt(process.stops, first.to))
-    return write.calledAt >= first.from;
-  if (!run) return arrivedDuringPause(world, write);
+  const isEarly =
+    first && write.calledAt >= first.from && write.calledAt < nextPollAt(process.stops, first.to);
+  if (!run) return isEarly || arrivedDuringPause(world, write);
   const next = world.promotions[run.lineage.length];
   if (!next?.failover) return false;
   const { startedAt, selectedAt, knownAt } = next.failover;
