@@ -88,6 +88,16 @@ cases('after a stall through two failovers, traffic', [
     }),
   ),
   {
+    title: 'does not wait again for a first leader that hangs, once the announcement has been followed',
+    history: [
+      ...settled,
+      [5000, ...first],
+      [5010, reports('s2', B, 2), reports('s3', B, 2), isMaster(B)],
+      [5100, isReplicaOf(B, C), isMaster(C)],
+    ],
+    actions: [...held, '5010 move A→B announcement', '5100 hold demoted', '5100 move B→C demotion'],
+  },
+  {
     title: 'is not held for a sentinel that has lost the election for the first',
     history: [
       ...settled,

@@ -26,14 +26,15 @@ export function recordLastEvent(
 export function awaitedSentinels(topology: Topology, to: NodeAddress): string[] {
   // With holds disabled, waiting would send writes to the old master.
   if (!areHoldsEnabled(topology)) return [];
-  // No failover of a node begins before its selection, and an early move has accounted for the events of its leader.
-  const { failover, provisional } = topology;
+  const { failover, abandoned } = topology;
+  // The last move has accounted for the events before it, unless it was a demotion or an undo: those need no newer report.
+  const movedAt = abandoned ? undefined : topology.movedAt;
+  // No failover of a node begins before its selection.
   const selectedAt = failover && sameAddress(failover.candidate, to) ? failover.selectedAt : undefined;
+  const knownThrough = Math.max(movedAt ?? -Infinity, selectedAt ?? -Infinity);
   return [...topology.sentinels].flatMap(([key, { lastEvent, report, error }]) => {
     if (lastEvent === undefined || error || isAbout(lastEvent.notice, to)) return [];
-    const followedAt = provisional?.leader === key ? provisional.since : undefined;
-    const knownThrough = [report?.askedAt, selectedAt, followedAt];
-    return knownThrough.some((at) => at !== undefined && at >= lastEvent.readAt) ? [] : [key];
+    return Math.max(knownThrough, report?.askedAt ?? -Infinity) >= lastEvent.readAt ? [] : [key];
   });
 }
 
