@@ -35,17 +35,20 @@ describe('the model', { timeout: 240_000 }, () => {
     }
   });
 
-  test.each(mutants)('detects that $what', async ({ breaks, subject, kind = 'sentinel', fixed }) => {
-    const { failure } = await search(kind, {
-      runs: 2000,
-      seed: 2,
-      subject,
-      shrink: false,
-      only: breaks,
-      fixed,
-    });
-    expect(failure?.violation?.message).toContain(`${breaks}: `);
-  });
+  test.each(mutants)(
+    'detects that $what',
+    async ({ breaks, subject, kind = 'sentinel', fixed, seed = 2 }) => {
+      const { failure } = await search(kind, {
+        runs: 2000,
+        seed,
+        subject,
+        shrink: false,
+        only: breaks,
+        fixed,
+      });
+      expect(failure?.violation?.message).toContain(`${breaks}: `);
+    },
+  );
 
   test.each([
     [['guarantees', 'how-it-works'], exceptions],

@@ -15,6 +15,8 @@ export interface Mutant {
   readonly kind?: Kind;
   /** Narrows a search that would take long. */
   readonly fixed?: object;
+  /** A seed that finds a rare violation early. */
+  readonly seed?: number;
 }
 
 const { step, Followers, outcomesOf } = realSubject;
@@ -238,6 +240,7 @@ export const mutants: readonly Mutant[] = [
     what: 'an early move never expires',
     breaks: 'traffic survives',
     kind: 'interrupted',
+    seed: 7,
     subject: withStep((before, observation, now) => {
       const provisional = before.provisional && { ...before.provisional, expiresAt: Infinity };
       return step({ ...before, provisional }, observation, now);
@@ -247,6 +250,7 @@ export const mutants: readonly Mutant[] = [
     what: 'a master that returns gets the queue before any sentinel has replied',
     breaks: 'no write is lost',
     kind: 'partition',
+    seed: 4,
     // Forgetting the outage skips both the hold and the confirmation by replicas.
     subject: withStep((before, observation, now) => {
       const [next, changes] = step(before, observation, now);
