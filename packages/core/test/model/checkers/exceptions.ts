@@ -171,6 +171,13 @@ function precedesLateMove({ simulation: { world }, run: { node, at }, next }: Lo
   return [node, ...needed].some(({ name }) => world.network.faults.has(client, name, at - fewMs, at));
 }
 
+/** Whether the write ran on a candidate that had a replica before its leader could give it one. */
+function isConfirmedBeforeAnnouncement({ undone, run, repliedAt }: Loss): boolean {
+  if (!undone?.failover || run.at > undone.failover.announcedAt) return false;
+  const until = Math.min(repliedAt, undone.failover.announcedAt);
+  return undone.hadReplica || run.node.joinedAt.some((at) => at > undone.at && at < until);
+}
+
 /** Those of `docs/durable.md`, which are the only ones for a durable write. */
 export const durableExceptions: readonly Exception[] = [
   {
@@ -189,10 +196,7 @@ export const durableExceptions: readonly Exception[] = [
     allows: ({ simulation: { world }, undone }) =>
       world.failovers.some((one) => one.candidate === undone?.failover?.master && one.startedAt > undone.at),
   },
-  {
-    row: 'The candidate has a replica of its own',
-    allows: ({ undone, run }) => undone?.hadReplica === true && run.at <= (undone.failover?.announcedAt ?? 0),
-  },
+  { row: 'The candidate has a replica of its own', allows: isConfirmedBeforeAnnouncement },
   { row: 'divided sentinels', allows: isDivided },
   {
     row: 'a `REPLICAOF` that discards it',
