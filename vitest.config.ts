@@ -103,6 +103,8 @@ export default defineConfig(({ mode }) => ({
     setupFiles: ['test/stall-retries.ts', 'test/restore-globals.ts'],
     // Reuse a worker for many files: reloading the clients and Nest for each file takes longer than most tests.
     isolate: false,
+    // Most code runs too briefly in a test to repay the CPU time that V8 spends on inlining it.
+    execArgv: ['--no-turbo-inlining'],
     // More workers than cores, because tests mostly wait for Sentinel elections.
     ...(!hasWorkersFlag && { maxWorkers: 5 }),
     // Elections on real servers are slow, especially on a busy machine. A passing test never waits this long.
