@@ -182,9 +182,9 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   );
   if (second) return true;
   // The write was sent before the events were read, and the move closed the connection before the old master read it.
-  const isEarly =
-    first && write.calledAt >= first.from && write.calledAt < nextPollAt(process.stops, first.to);
-  if (!run) return isEarly || arrivedDuringPause(world, write);
+  const precedesEvents =
+    first && write.calledAt >= first.from && write.calledAt < endOfStall(process.stops, first.to) + pollMs;
+  if (!run) return precedesEvents || arrivedDuringPause(world, write);
   const next = world.promotions[run.lineage.length];
   if (!next?.failover) return false;
   const { startedAt, selectedAt, knownAt } = next.failover;
@@ -204,9 +204,9 @@ function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [ru
   return hasPaused || stops.length > 0 || polledAt + 4 * latencyMs + pollMs + next.lagMs > next.at;
 }
 
-/** By when the process has read its sockets after a stall, which another one can follow at once. */
-function nextPollAt(stops: Simulation['process']['stops'], resumedAt: number): number {
-  return stops.reduce((at, { from, to }) => (from < at ? Math.max(at, to + pollMs) : at), resumedAt + pollMs);
+/** The end of a stall, or of another one that follows within a few callbacks. */
+function endOfStall(stops: Simulation['process']['stops'], resumedAt: number): number {
+  return stops.find(({ from }) => from >= resumedAt && from < resumedAt + 0.1)?.to ?? resumedAt;
 }
 
 /** Whether the write was sent before the promotion to a master that had paused since the first event. */
