@@ -50,7 +50,7 @@ function nodeRedis(mode: Mode, options: object): Promise<Sentinel> {
   return client.on('error', ignore).connect() as Promise<Sentinel>;
 }
 
-/** Clients of other tests keep dialing closed ports of 127.0.0.1, which a new listener there can be given. */
+/** On 127.0.0.1, a listener can get a closed port that a client of another test still dials. */
 const ownHost = hasLoopbacks ? '127.0.0.77' : '127.0.0.1';
 
 async function listen(onSocket: (socket: Socket) => void): Promise<Address> {

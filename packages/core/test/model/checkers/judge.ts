@@ -21,7 +21,7 @@ const leadMs = 10;
 
 const inDoubt = /^-(IN_DOUBT|CLOSED)/;
 
-/** Returns its remarks: who has lost a write, and which exceptions excused that. */
+/** Returns its remarks: who has lost a write, and which exceptions allowed that. */
 export function judge(
   simulation: Simulation,
   master: RedisNode,
@@ -47,13 +47,13 @@ export function judge(
     }
     const isDurable = setup.client === 'durable';
     if (losses.length > 0) remarks.add(`lost a write of a client ${isDurable ? 'with' : 'without'} durable`);
-    const unexcused = losses.filter((loss) => {
+    const remaining = losses.filter((loss) => {
       const exception = (isDurable ? durableExceptions : exceptions).find(({ allows }) => allows(loss));
-      if (exception) remarks.add(`excused${isDurable ? ', durable' : ''}: ${exception.row}`);
+      if (exception) remarks.add(`allowed${isDurable ? ', durable' : ''}: ${exception.row}`);
       return !exception;
     });
-    if (unexcused.length > 0) remarks.add('excused: About 1.5 s of writes');
-    for (const [, ofOneMove] of groupBy(unexcused, ({ undone }) => `${undone?.at}`))
+    if (remaining.length > 0) remarks.add('allowed: About 1.5 s of writes');
+    for (const [, ofOneMove] of groupBy(remaining, ({ undone }) => `${undone?.at}`))
       checkEarlyMove(ofOneMove);
   }
   return remarks;
