@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from './docs.ts';
@@ -56,6 +56,7 @@ export class TempProject {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await rm(this.path, { recursive: true, force: true });
+    // For thousands of files, this needs a quarter of the CPU time of `fs.rm()`.
+    await run('rm', ['-rf', this.path], tmpdir());
   }
 }

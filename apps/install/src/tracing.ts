@@ -1,5 +1,5 @@
-import { cp } from 'node:fs/promises';
-import { join } from 'node:path';
+import { linkSync, mkdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { nodeFileTrace } from '@vercel/nft';
 import { expectLine } from './expect.ts';
 import { TempProject } from './temp-project.ts';
@@ -17,7 +17,10 @@ export async function expectTraced(project: TempProject, programs: readonly stri
     await project.write(name, code);
     const { fileList } = await nodeFileTrace([join(project.path, name)], options);
     await using deployed = await TempProject.create();
-    for (const file of fileList) await cp(join(project.path, file), join(deployed.path, file));
+    for (const file of fileList) {
+      mkdirSync(dirname(join(deployed.path, file)), { recursive: true });
+      linkSync(join(project.path, file), join(deployed.path, file));
+    }
     expectLine(await deployed.shell(`node ${name}`), 'PONG');
   }
 }
