@@ -20,6 +20,8 @@ const SERVER_TESTS = [
   'packages/cli/test/switchover',
 ];
 const FAILOVER_TESTS = [
+  // Each failover needs new handshakes, and the servers differ in their replies.
+  'packages/core/test/auth.test.ts',
   'packages/core/test/failover',
   'packages/ioredis/test/conformance.test.ts',
   'packages/node-redis/test/conformance-6-ports.test.ts',

@@ -11,5 +11,3 @@ export const isRedis7OrLater: boolean = !/^Redis server v=[0-6]\./.test(version)
 export const supportsZones: boolean = valkey >= 8.1;
 /** Valkey 9 has `SENTINEL FAILOVER … COORDINATED`. */
 export const supportsCoordinatedFailover: boolean = valkey >= 9;
-/** Valkey 9.1 replies `NOAUTH` to an unknown command too, so a node looks like a sentinel until the password is right. */
-export const hidesUnknownCommands: boolean = valkey >= 9.1;

@@ -35,7 +35,7 @@ export class SentinelSession {
       await session.#subscribe(events);
       return session;
     } catch (error) {
-      // Except on Valkey 9.1, a node rejects an unknown command before it checks the password.
+      // Except on Valkey 9, a node rejects an unknown command before it checks the password.
       const isRefused = isSwitchmasterError(error) && error.code === 'AUTH_REFUSED';
       const isWrongServer = isRefused && (await isNode(commands).catch(() => false));
       commands.destroy();
