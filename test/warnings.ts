@@ -7,7 +7,7 @@ export function expectWarnings(...patterns: RegExp[]): void {
   );
 }
 
-/** For a warning that comes once per process, so that an earlier test may have had it. Any other warning fails the test. */
+/** For a warning that depends on timing, or that comes once per process. Any other warning fails the test. */
 export function allowWarning(pattern: RegExp): void {
   checkWarnings((messages) => expect(messages.filter((message) => !pattern.test(message))).toEqual([]));
 }

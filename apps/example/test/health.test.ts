@@ -1,3 +1,4 @@
+import { allowWarning } from '@switchmaster/test-support/warnings';
 import { eventually } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runExampleApp, type RunningExample } from './helpers.ts';
@@ -27,6 +28,7 @@ const unhealthy = { code: 503, status: 'error', redis: 'down' };
 test.each(['kill', 'freeze'] as const)(
   '/health returns 503 after a %s that leaves no master, and 200 once it is back',
   async (fault) => {
+    allowWarning(/^(The cache (is unavailable|has not connected)|A failover stream is still waiting)/);
     const { cluster } = running.example;
     const master = await cluster.master();
     await eventually(async () => expect(await health()).toEqual(healthy));
