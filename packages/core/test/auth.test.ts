@@ -337,14 +337,14 @@ it.each([undefined, 'wrong'])(
   'a node with a password is recognized in place of a sentinel (password: %s)',
   async (password) => {
     await using cluster = await startCluster({ replicas: 0, sentinels: 1, nodePassword: 'secret' });
-    const node = addressOnly(await cluster.master());
+    const address = addressOnly(await cluster.master());
     // Valkey 9 replies `NOAUTH` to an unknown command too, so a node looks like a sentinel until the password is right.
-    using anonymous = await connectRedis(node);
+    using anonymous = await connectRedis(address);
     const hidesUnknownCommands = await anonymous.command('NO-SUCH-COMMAND').then(
       () => false,
       (error: unknown) => String(error).includes('NOAUTH'),
     );
-    await using resolver = fastResolver({ sentinels: [node], sentinel: { password } });
+    await using resolver = fastResolver({ sentinels: [address], sentinel: { password } });
     const problem = hidesUnknownCommands ? 'Check `sentinel.username`' : 'is a Redis node, not a sentinel';
     await expect(resolver.master(within(20_000))).rejects.toThrow(problem);
   },
