@@ -18,7 +18,7 @@ export async function installGlobally(project: TempProject, script: string): Pro
  */
 export function buildScriptOf(file: string): string {
   const context = extract(file, /docker build .* (\S+)$/m);
-  const script = `cp $SWITCHMASTER/${context}/${extract(file, /^COPY (.*)/m)}\n${extract(file, /^RUN (.*)/m)}`;
+  const script = `cp "$SWITCHMASTER"/${context}/${extract(file, /^COPY (.*)/m)}\n${extract(file, /^RUN (.*)/m)}`;
   return script.replaceAll(' /opt/', ' ./');
 }
 

@@ -11,9 +11,12 @@ test.each([
   ['npm install @switchmaster/ioredis @switchmaster/core ioredis', '{ioredis,core}-0.0.0.tgz ioredis'],
   [
     'npm install --save-dev @switchmaster/testing',
-    'npm install --save-dev $SWITCHMASTER/tarballs/switchmaster-testing-0.0.0.tgz',
+    'npm install --save-dev "$SWITCHMASTER"/tarballs/switchmaster-testing-0.0.0.tgz',
   ],
-  ['npm install --global switchmaster', 'npm install --global $SWITCHMASTER/tarballs/switchmaster-0.0.0.tgz'],
+  [
+    'npm install --global switchmaster',
+    'npm install --global "$SWITCHMASTER"/tarballs/switchmaster-0.0.0.tgz',
+  ],
   ['npm install @switchmaster/telemetry @opentelemetry/api', 'telemetry-0.0.0.tgz @opentelemetry/api'],
 ])('%s uses tarballs until the packages are published', (line, expected) => {
   const before = withInstallLines(line, unpublished);
@@ -63,4 +66,12 @@ test('after the release, no page says that the packages are not on npm', () => {
 test('the install commands in the docs are up to date (run `pnpm install-lines`)', () => {
   const isCurrent = (page: string): boolean => withInstallLines(page, currentRelease()) === page;
   expect(documentFiles().filter((path) => !isCurrent(readFileSync(path, 'utf8')))).toEqual([]);
+});
+
+// With a space in the path, npm would take the rest of a git URL for the name of a public repository.
+test('every command quotes the path of the clone', () => {
+  const unquoted = documentFiles()
+    .filter((path) => !path.includes('/released/'))
+    .flatMap((path) => readFileSync(path, 'utf8').match(/^.*(?<!["`])\$SWITCHMASTER\b.*$/gm) ?? []);
+  expect(unquoted).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /** Matches a tarball path. `$SWITCHMASTER` is the path of the user's clone. */
-const tarball = /\$SWITCHMASTER\/tarballs\/switchmaster(?:-(\{[\w,-]+\}|[a-z-]+?))?-\d\S*\.tgz/;
-const command = /^npm install.*(?: @switchmaster\/| switchmaster$| \$SWITCHMASTER\/tarballs).*$/gm;
+const tarball = /"\$SWITCHMASTER"\/tarballs\/switchmaster(?:-(\{[\w,-]+\}|[a-z-]+?))?-\d\S*\.tgz/;
+const command = /^npm install.*(?: @switchmaster\/| switchmaster$| "\$SWITCHMASTER"\/tarballs).*$/gm;
 const unpublishedNote = /<!-- unpublished -->[^]*?<!-- \/unpublished -->\n+/g;
 
 /** The parts of a Containerfile that differ before and after the first release. */
@@ -51,7 +51,7 @@ function fromTarballs(args: readonly string[], version: string): string {
   );
   return [
     ...(flags ?? []),
-    `$SWITCHMASTER/tarballs/switchmaster${suffix}-${version}.tgz`,
+    `"$SWITCHMASTER"/tarballs/switchmaster${suffix}-${version}.tgz`,
     ...(others ?? []),
   ].join(' ');
 }
