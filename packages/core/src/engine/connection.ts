@@ -40,8 +40,12 @@ export interface Peer {
 export interface Confirming {
   /** Whether replies to writes wait for the replicas. It keeps its last value when the connection ends. */
   isActive: boolean;
-  /** The engine's `WAIT`. After an error, it is not repeated in this failover. */
+  /** The engine's `WAIT`. After an error, it is retried only in a handover. */
   wait: 'none' | 'pending' | 'failed';
+  /** When that `WAIT` was sent. */
+  sentAt: number;
+  /** Whether it asked for every promotable replica. */
+  isForAll: boolean;
   /** The replicas have the commands before this sequence number. */
   through: number;
   /** When the resolver stopped asking for confirmation; `Infinity` while it does. */
@@ -121,7 +125,7 @@ export function createConnection(dial: Dial): Connection {
     progressAt: -Infinity,
     offsetQueries: { lastUncoveredWrite: -1, hasFailed: false, lastInfo: undefined },
     lastSuspicion: undefined,
-    confirming: { isActive: false, wait: 'none', through: 0, until: Infinity },
+    confirming: { isActive: false, wait: 'none', sentAt: 0, isForAll: true, through: 0, until: Infinity },
     lastDurable: undefined,
     denied: new Set(),
     lookedUpCommands: new Set(),

@@ -38,6 +38,12 @@ const steps: Record<string, Step> = {
     driver.confirmUntil = driver.now + 500;
     driver.topology = { promotableReplicas: Number(replicas) };
   },
+  /** The sentinels still name a demoted master. Two replicas are promotable. */
+  handover(driver) {
+    driver.confirmUntil = Infinity;
+    driver.isHandover = true;
+    driver.topology = { promotableReplicas: 2 };
+  },
   abort: (driver) => void (driver.confirmUntil = -Infinity),
   /** Like `hold`, but no connection is held yet. */
   promotion: (driver, ms) => void (driver.safeUntil = driver.now + Number(ms)),

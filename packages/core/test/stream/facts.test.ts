@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { expect, test } from 'vitest';
+import { confirmUntilBrand, unannouncedBrand } from '../../src/cross-copy.ts';
 import type { Resolver } from '../../src/index.ts';
 import { factsOf } from '../../src/stream/facts.ts';
 import { toEvent } from '../../src/topology/reporting/events.ts';
@@ -22,3 +23,13 @@ test.each([
     expect(facts.moves()).toMatchObject({ total: 1, hasSurvived, promoted: { address: B, position } });
   },
 );
+
+test.each([
+  ['a handover', true, -Infinity, [Infinity, true]],
+  ['a failover after a handover', true, Infinity, [Infinity, false]],
+  ['neither', false, -Infinity, [-Infinity, false]],
+])('streams learn why replicas must confirm writes: %s', (_, isUnannounced, until, expected) => {
+  const methods = { [unannouncedBrand]: () => isUnannounced, [confirmUntilBrand]: () => until };
+  const facts = factsOf(Object.assign(new EventEmitter(), methods) as unknown as Resolver);
+  expect([facts.confirmUntil(), facts.isHandover()]).toEqual(expected);
+});

@@ -21,6 +21,8 @@ const popped = `${connected}
     A: *2|$1|b|$1|x
       to A: INFO, SPUBLISH, WAIT 1 250`;
 
+const handedOver = waiting.replace('begin 2', 'handover').replace('WAIT 2', 'WAIT 1');
+
 const moved = `move A
       dial
     open B
@@ -334,6 +336,48 @@ test.each<[title: string, options: TestOptions, history: string]>([
     { inFlight: 'close' },
     `${waiting.replaceAll('info(10)', 'info(20)')}
     A: :2
+      to client: :1
+    move A lossy
+      dial
+      close A
+    open B
+      closed`,
+  ],
+  [
+    'after a handover, a reply waits for one replica, without a time limit',
+    {},
+    `${handedOver}
+    pass 5000
+    A: :0
+      to A: WAIT 1 250
+    A: :1
+      to client: :1`,
+  ],
+  [
+    'after a handover, an error confirms nothing, and WAIT is retried',
+    {},
+    `${handedOver}
+    A: -BUSY running a script
+    pass 249
+    pass 1
+      to A: WAIT 1 250
+    A: :1
+      to client: :1`,
+  ],
+  [
+    'after a handover, a command that had blocked needs no permission to publish',
+    {},
+    `${popped.replace('begin', 'handover')}
+    A: info(20)|-NOPERM no|:1
+      to A: PUBLISH, WAIT 1 250
+    A: -NOPERM no|:1
+      to client: *2|$1|b|$1|x`,
+  ],
+  [
+    'after a handover, one replica does not prove that a write survives a lossy failover',
+    { inFlight: 'close' },
+    `${handedOver}
+    A: :1
       to client: :1
     move A lossy
       dial
