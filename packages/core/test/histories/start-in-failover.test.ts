@@ -38,6 +38,17 @@ cases('a resolver that starts during a failover', [
     actions: [start, '0 hold failover', '90 move A→B announcement'],
   },
   {
+    title: 'moves early if it has seen the selection during its discovery',
+    history: [
+      [0, ...allConnected, connecting('s4'), ...others, reports('s1', A), isMaster(A)],
+      [100, stage('s1', 'selected', B)],
+      [160, stage('s1', 'waiting', B), ...others, promoting],
+      [170, isMaster(B)],
+      [300, isMaster(B)],
+    ],
+    actions: ['300 start B'],
+  },
+  {
     title: 'holds if the candidate confirms its role first',
     history: [
       [0, ...allConnected, ...others, promoting, isMaster(B)],
