@@ -57,6 +57,11 @@ test.each<[string, ObservationAt[], number]>([
     [reached(B, 1100), reached(C, 1100), lists(A, B, C, { host: '10.0.0.4', port: 6379 })],
     -Infinity,
   ],
+  [
+    'a replica with port 0 cannot be promoted',
+    [reached(B, 1100), reached(C, 1100), lists(A, B, C, { host: '', port: 0 })],
+    120,
+  ],
   ['without INFO, the time alone decides', [isRefused('node', 'INFO replication')], Infinity],
   ['after the selection, only the candidate counts', [stage('s1', 'selected', B), reached(B, 1100)], 110],
   ['nothing is proven while no replica is listed', threeSentinels.map((one) => reports(one, A)), -Infinity],

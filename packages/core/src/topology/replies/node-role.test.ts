@@ -14,6 +14,13 @@ describe('parseRole', () => {
   });
 
   it.each([
+    ['70', [{ port: 0, offset: 70 }]],
+    ['0', []],
+  ])('lists a replica with port 0 only if it acknowledges: offset %s', (offset, online) => {
+    expect(parseRole(['master', 70, [['10.0.0.2', '0', offset]]])).toMatchObject({ online });
+  });
+
+  it.each([
     ['none', false],
     ['connect', false],
     ['connecting', false],

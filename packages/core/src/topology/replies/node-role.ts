@@ -14,7 +14,7 @@ export interface Instance {
   readonly startedBy: number;
 }
 
-/** A replica in its master's list, with the last offset that it has acknowledged. */
+/** A replica in its master's list, with the last offset that it has acknowledged. Its port is 0 if it has no address. */
 export interface OnlineReplica extends NodeAddress {
   readonly offset?: number;
 }
@@ -80,8 +80,10 @@ function addressInRow(row: Reply): NodeAddress | undefined {
 }
 
 function replicaInRow(row: Reply): OnlineReplica | undefined {
-  const address = addressInRow(row);
-  return address && { ...address, offset: toNumber(asArray(row)[2]) };
+  const offset = Array.isArray(row) ? toNumber(row[2]) : 0;
+  // `WAIT` also counts a replica with port 0, but `redis-cli --replica` never acknowledges an offset.
+  const address = addressInRow(row) ?? (offset > 0 ? { host: '', port: 0 } : undefined);
+  return address && { ...address, offset };
 }
 
 function masterRole(offset: number, replicas: readonly (OnlineReplica | undefined)[]): NodeRole {
