@@ -33,3 +33,11 @@ export class ReplyCheck {
     return readAt > knownThrough ? 'needs-poll' : 'unsafe';
   }
 }
+
+/**
+ * Starts the timeout of a resolver that is cut off from the sentinels, as the check of a reply does. A reply that waits for
+ * the replicas may have passed its check before the resolver was cut off.
+ */
+export function startCutOffTimeout(facts: ReplyCheckFacts, readAt: number): void {
+  facts.checkReply(readAt);
+}

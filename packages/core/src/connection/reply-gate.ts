@@ -5,7 +5,7 @@ import { applyDueHolds } from '../event-loop/due-holds.ts';
 import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
 import { advancePollClock, keepPollClockRecent, polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
-import { ReplyCheck, type ReplyCheckFacts } from './reply-check.ts';
+import { ReplyCheck, startCutOffTimeout, type ReplyCheckFacts } from './reply-check.ts';
 
 /**
  * For this long after the sockets were last polled, a promotion cannot have happened without the resolver knowing. The
@@ -98,8 +98,7 @@ export class ReplyGate {
 
   #scheduleRecheck(readAt: number): void {
     if (this.#confirmingUntil !== Infinity) return advancePollClock(this.#onProgress);
-    // The reply may have passed the check before the resolver was cut off, and must start its timeout too.
-    this.#facts.checkReply(readAt);
+    startCutOffTimeout(this.#facts, readAt);
     // A long hold ends with a `topology` event.
     const isLongHold = confirmUntilOf(this.#resolver) === Infinity && !isPromotionExpected();
     if (isLongHold || this.#isRecheckScheduled) return;

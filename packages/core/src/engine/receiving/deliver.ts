@@ -1,3 +1,4 @@
+import { startCutOffTimeout } from '../../connection/reply-check.ts';
 import { debug } from '../../debug.ts';
 import { isOnAllReplicas, isUnconfirmed, requestConfirmation } from '../confirming.ts';
 import type { Connection } from '../connection.ts';
@@ -94,8 +95,7 @@ function checkWrite(engine: Engine, connection: Connection, { exchange, readAt }
   if (!checkReply(engine, connection, readAt) || exchange.durable?.confirmation.status === 'pending')
     return false;
   if (!isUnconfirmed(connection, exchange)) return true;
-  // The reply may have passed the check before the resolver was cut off, and must start its timeout too.
-  engine.facts.checkReply(readAt);
+  startCutOffTimeout(engine.facts, readAt);
   requestConfirmation(engine, connection);
   return false;
 }
