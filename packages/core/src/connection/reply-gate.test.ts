@@ -1,9 +1,9 @@
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { fullPoll } from '../../test/full-poll.ts';
 import { now } from '../clock.ts';
 import { confirmedThroughBrand, confirmUntilBrand, safeUntilBrand } from '../cross-copy.ts';
 import { scheduleHold } from '../event-loop/due-holds.ts';
-import { expectPromotion } from '../event-loop/event-loop-lag.ts';
+import { expectPromotion, isPromotionExpected } from '../event-loop/event-loop-lag.ts';
 import { polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import { knownThrough, ReplyGate } from './reply-gate.ts';
@@ -54,6 +54,17 @@ test.each([
     expect(onProgress).toHaveBeenCalledTimes(retries);
   },
 );
+
+test('a poll vouches for the next 50 ms, and for 10 ms during a failover', async () => {
+  await fullPoll();
+  expectPromotion();
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => clock.mockRestore());
+  expect(knownThrough() - polledThrough()).toBeCloseTo(10);
+  clock.mockReturnValue(Infinity);
+  expect(isPromotionExpected()).toBe(false);
+  expect(knownThrough() - polledThrough()).toBeCloseTo(50);
+});
 
 test('no further reply passes after the master has been replaced', async () => {
   const gate = new ReplyGate(createResolver(), master, () => {});
