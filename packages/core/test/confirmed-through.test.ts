@@ -1,5 +1,6 @@
 import { eventually } from '@switchmaster/testing';
 import { expect, test, vi } from 'vitest';
+import { now } from '../src/clock.ts';
 import { confirmedThroughOf } from '../src/cross-copy.ts';
 import { MasterMonitor } from '../src/resolver/master-monitor.ts';
 import { assertNoLeaks, at, fastResolver, startFakes } from './support.ts';
@@ -19,4 +20,19 @@ test('results that are checked inside one event run the rules once', async () =>
   fakes.select(at(fakes.sentinels, 0), fakes.replica);
   await eventually(() => expect(times).toHaveLength(3));
   expect(observe.mock.calls.filter(([{ type }]) => type === 'confirms-by-offsets')).toHaveLength(1);
+});
+
+test('the confirmed time advances when the candidate reaches the offset of the master', async () => {
+  await using fakes = await startFakes();
+  fakes.master.offset = 100;
+  await using resolver = fastResolver({ sentinels: fakes.addresses, hold: { timeoutMs: 60_000 } });
+  const master = await resolver.master();
+  fakes.select(at(fakes.sentinels, 0), fakes.replica);
+  await eventually(() => expect(resolver.topology.phase).toBe('holding'));
+  expect(confirmedThroughOf(resolver, master)).toBe(-Infinity);
+
+  const replicatedAt = now();
+  fakes.replica.offset = 100;
+  await eventually(() => expect(confirmedThroughOf(resolver, master)).toBeGreaterThan(replicatedAt));
+  expect(confirmedThroughOf(resolver, master)).toBeLessThanOrEqual(now());
 });

@@ -1,14 +1,17 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { createResolver } from '@switchmaster/core';
 import { isPromotionExpected } from '@switchmaster/core/internal';
-import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
+import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
 import { Batch, GlideClient, ProtocolVersion } from '@valkey/valkey-glide';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { GlideOptions } from '../src/index.ts';
 import { connect } from './support.ts';
 
 /** Connects a client to fake servers, and starts a failover that holds traffic until the test aborts it. */
-async function startHold(options: GlideOptions, before: (client: GlideClient) => unknown = () => {}) {
+async function startHold(
+  options: GlideOptions,
+  before: (client: GlideClient, master: FakeNode) => unknown = () => {},
+) {
   const master = await startFakeNode();
   const replica = await startFakeNode({ role: 'replica', master });
   const sentinel = await startFakeSentinel({ master, replicas: [replica] });
@@ -20,7 +23,7 @@ async function startHold(options: GlideOptions, before: (client: GlideClient) =>
   master.reply('info', '$13\r\nrole:master\r\n\r\n');
   const client = connect(resolver, { protocol: ProtocolVersion.RESP2, ...options });
   await eventually(() => client.ping());
-  await before(client);
+  await before(client, master);
   const group = sentinel.group('mymaster');
   group.fields = { flags: 'master,failover_in_progress', 'failover-state': 'send_slaveof_noone' };
   sentinel.publishReplica('+selected-slave', replica);
@@ -85,6 +88,21 @@ test('`masterTimeoutMs` rejects a held command with the reason, and the command 
   abort();
   await eventually(() => client.ping());
   expect(master.data.size).toBe(0);
+});
+
+test('a short `masterTimeoutMs` does not reject a command that was sent before the hold', async () => {
+  const options = { masterTimeoutMs: 200, requestTimeout: 60_000 };
+  let written: Promise<unknown> | undefined;
+  const { client, master, abort } = await startHold(options, async (sender, server) => {
+    server.hang('set');
+    written = sender.set('sent', 'value').catch((error: unknown) => error);
+    await eventually(() => server.received.some(({ text }) => text === 'SET sent value'));
+  });
+  // Each rejection shows that the hold has lasted for another `masterTimeoutMs`.
+  for (const key of ['a', 'b']) await expect(client.set(key, 'value')).rejects.toThrow('traffic is held');
+  abort();
+  master.resume();
+  expect(await written).toBe('OK');
 });
 
 test('a held command reaches GLIDE in its own AsyncLocalStorage context', async () => {
