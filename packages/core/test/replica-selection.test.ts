@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { loopback } from '@switchmaster/test-support/loopbacks';
 import { supportsCoordinatedFailover as isValkey9 } from '@switchmaster/test-support/server-version';
 import {
   type Cluster,
@@ -40,7 +41,7 @@ afterAll(async () => {
 });
 
 async function startNode(info: readonly string[]): Promise<FakeNode> {
-  const node = await startFakeNode();
+  const node = await startFakeNode({ host: loopback });
   fakes.push(node);
   const text = info.join('\r\n');
   node.reply('info', `$${text.length}\r\n${text}\r\n`);

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TlsOptions } from 'node:tls';
 import { assertNoLeaksOf } from '@switchmaster/test-support/leaks';
+import { loopback } from '@switchmaster/test-support/loopbacks';
 import {
   eventually,
   type Address,
@@ -27,12 +28,7 @@ import {
   type ResolverOptions,
 } from '../src/index.ts';
 
-/**
- * A loopback address used only by this process, if the OS has several. Otherwise a client that is reconnecting to a
- * closed server could reach another test file's server on a reused port.
- */
-export const loopback: string =
-  process.platform === 'linux' ? `127.${1 + ((process.pid >> 8) % 254)}.${process.pid & 255}.1` : '127.0.0.1';
+export { loopback };
 
 /** Short timeouts, for tests that expect one to expire. */
 export const fastTimeouts: Pick<ResolverOptions, 'connectTimeoutMs' | 'commandTimeoutMs'> = {

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
+import { loopback } from '@switchmaster/test-support/loopbacks';
 import {
   eventually,
   startCluster,
@@ -30,7 +31,7 @@ afterAll(() => cluster.stop());
 /** Causes each error of the table, and checks its message. */
 const causes: Readonly<Record<string, (pattern: RegExp) => Promise<void>>> = {
   'No sentinel replied for master': async (pattern) => {
-    await using sentinel = await startFakeSentinel();
+    await using sentinel = await startFakeSentinel({ host: loopback });
     await sentinel.refuse();
     await expectDiagnosis({ name, sentinels: [{ host: sentinel.host, port: sentinel.port }] }, pattern);
   },
@@ -58,7 +59,7 @@ const causes: Readonly<Record<string, (pattern: RegExp) => Promise<void>>> = {
       pattern,
     ),
   'The sentinels report … but it is unavailable': async (pattern) => {
-    await using node = await startFakeNode({ role: 'master' });
+    await using node = await startFakeNode({ host: loopback, role: 'master' });
     await using sentinel = await startFakeSentinel({ master: node });
     await node.refuse();
     await expectDiagnosis({ name, sentinels: [{ host: sentinel.host, port: sentinel.port }] }, pattern);

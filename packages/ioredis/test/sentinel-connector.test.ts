@@ -1,4 +1,5 @@
 import { closedPort } from '@switchmaster/test-support/closed-port';
+import { loopback } from '@switchmaster/test-support/loopbacks';
 import { startFakeNode, startFakeSentinel, type FakeNode, type FakeSentinel } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
@@ -59,7 +60,7 @@ test('clients of two deployments do not share a resolver if their addresses have
 });
 
 test('a client ends when no sentinel replies and `sentinelRetryStrategy` returns no delay', async () => {
-  const sentinel = await startFakeSentinel();
+  const sentinel = await startFakeSentinel({ host: loopback });
   await sentinel[Symbol.asyncDispose]();
   const attempts: number[] = [];
   const redis = new Redis({

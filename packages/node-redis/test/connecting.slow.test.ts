@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createResolver, type ResolverOptions } from '@switchmaster/core';
-import { closedAddress, closedPort } from '@switchmaster/test-support/closed-port';
+import { closedAddress } from '@switchmaster/test-support/closed-port';
+import { loopback } from '@switchmaster/test-support/loopbacks';
 import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
 import * as redis from 'redis';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -35,14 +36,7 @@ describe.each(libraries)('%s: connect() without an error listener', (_, library)
   });
 
   test('rejects with the cause: no sentinel is reachable', async () => {
-    const sentinel = await startFakeSentinel({ master: { host: '127.0.0.1', port: closedPort } });
-    const { host, port } = sentinel;
-    await sentinel[Symbol.asyncDispose]();
-    for (const cause of await causes(
-      library,
-      { name: 'mymaster', sentinels: [{ host, port }] },
-      shortTimeout,
-    ))
+    for (const cause of await causes(library, { name: 'mymaster', sentinels: [closedAddress] }, shortTimeout))
       expect(cause).toMatch(/^No sentinel replied/);
   });
 });
@@ -68,7 +62,7 @@ describe.each(libraries)('%s: connect() with an error listener', (_, library) =>
 
 describe.each(libraries)('%s: closing', (_, library) => {
   test('close() resolves without a connection, and rejects waiting commands', async () => {
-    await using node = await startFakeNode();
+    await using node = await startFakeNode({ host: loopback });
     await using sentinel = await startFakeSentinel({ master: node });
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
     const client = createTestClient(library, resolver, { socket: noTimeout });
@@ -82,7 +76,7 @@ describe.each(libraries)('%s: closing', (_, library) => {
   });
 
   test("a pool's close() resolves without a connection, and rejects waiting commands", async () => {
-    await using node = await startFakeNode();
+    await using node = await startFakeNode({ host: loopback });
     await using sentinel = await startFakeSentinel({ master: node });
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
     const pool = createTestPool(library, resolver, { socket: noTimeout });
@@ -96,7 +90,7 @@ describe.each(libraries)('%s: closing', (_, library) => {
   });
 
   test("a pool's close() resolves before the first connection", async () => {
-    await using node = await startFakeNode();
+    await using node = await startFakeNode({ host: loopback });
     await using sentinel = await startFakeSentinel({ master: node });
     await node.refuse();
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
@@ -124,7 +118,7 @@ describe.each(libraries)('%s: during an outage', (_, library) => {
   async function startOutage(
     options: object = {},
   ): Promise<{ client: Client; node: FakeNode; events: string[] }> {
-    const node = await startFakeNode();
+    const node = await startFakeNode({ host: loopback });
     const sentinel = await startFakeSentinel({ master: node });
     const resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
     const client = await createTestClient(library, resolver, { socket, ...options }).connect();

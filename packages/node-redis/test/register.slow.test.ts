@@ -1,4 +1,5 @@
 import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { loopback } from '@switchmaster/test-support/loopbacks';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { ChildApp } from '@switchmaster/test-support/child-app';
 import { eventually, startCluster, startFakeSentinel, type Cluster } from '@switchmaster/testing';
@@ -60,7 +61,7 @@ test('register() patches a bundled module', async () => {
   expect(() => register(redis5)).toThrow('version 6');
   const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   register(redis);
-  const { host, port } = await startFakeSentinel().then(async (sentinel) => {
+  const { host, port } = await startFakeSentinel({ host: loopback }).then(async (sentinel) => {
     await sentinel[Symbol.asyncDispose]();
     return sentinel;
   });

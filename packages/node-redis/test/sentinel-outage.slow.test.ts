@@ -1,3 +1,4 @@
+import { loopback } from '@switchmaster/test-support/loopbacks';
 import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
 import { createClient, TimeoutError } from 'redis';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -16,7 +17,7 @@ async function startOutage(
   options: object = {},
   before?: (sentinel: Sentinel, node: FakeNode) => Promise<void>,
 ): Promise<[Sentinel, FakeNode]> {
-  const node = await startFakeNode();
+  const node = await startFakeNode({ host: loopback });
   const server = await startFakeSentinel({ master: node });
   const sentinelRootNodes = [{ host: server.host, port: server.port }];
   const sentinel = create({ name: 'mymaster', sentinelRootNodes, ...options }).on('error', () => {});
