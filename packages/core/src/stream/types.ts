@@ -24,6 +24,8 @@ type SocketMembers = Pick<
  * - `release`: the hold has ended, and queued commands are sent.
  * - `move` (address): the session continues on another connection.
  * - `disconnect` (error): with `reconnect`, the connection was lost. `move` follows.
+ * - `unavailable` (error): after `connect`, commands have been held for 3 s because the master is unusable. It repeats
+ *   every 3 s, and the stream stays open. Without a listener, each cause is printed once as a process warning.
  * - `auth` (credentials): the server accepted the client's `AUTH` or `HELLO … AUTH`.
  *
  * After `end()`, queued commands wait up to 500 ms for a server, unless one of them is a blocking write, such
