@@ -43,7 +43,9 @@ export function watchMaster(
   let waitedMs = 0;
   const check = (): void => {
     waitedMs = isWaiting() ? waitedMs + checkIntervalMs : 0;
-    const reason = waitedMs > 0 && waitedMs % reportAfterMs === 0 && diagnose(resolver);
+    if (waitedMs < reportAfterMs) return;
+    waitedMs = 0;
+    const reason = diagnose(resolver);
     if (reason && (reason.code !== 'TIMED_OUT' || resolver.topology.phase !== 'holding')) report(reason);
   };
   const unsubscribe = resolver.on('topology', ({ phase, verified }) => {
