@@ -10,14 +10,13 @@ export interface ConnectionStateListener {
 
 /** Turns a client's events into calls of `ready()` and `lost()` that strictly alternate. */
 export class ConnectionState {
-  /** Why commands fail, if that is known. Not an `Error`, because ioredis attaches the arguments of `AUTH` to one. */
-  problem: string | undefined;
   readonly #listener: ConnectionStateListener;
   readonly #waiters: (() => void)[] = [];
   #connection: Connection | undefined;
   #phase: 'starting' | 'failing' | 'ready' | 'lost' = 'starting';
   #unlisten: () => void = () => {};
   #isClosed = false;
+  #problem: string | undefined;
 
   constructor(listener: ConnectionStateListener) {
     this.#listener = listener;
@@ -39,6 +38,11 @@ export class ConnectionState {
 
   get isClosed(): boolean {
     return this.#isClosed;
+  }
+
+  /** Why commands fail, if that is known. Not an `Error`, because ioredis attaches the arguments of `AUTH` to one. */
+  get problem(): string | undefined {
+    return this.#problem;
   }
 
   attach(connection: Connection): void {
@@ -70,7 +74,12 @@ export class ConnectionState {
   /** Keeps an error reply, which names the cause, instead of the reset or timeout that follows it. */
   setProblem(error: unknown): void {
     const { message = '', code } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
-    if (serverError.test(message) || !serverError.test(this.problem ?? '')) this.problem = message || code;
+    if (serverError.test(message) || !serverError.test(this.#problem ?? '')) this.#problem = message || code;
+  }
+
+  /** Also forgets an error reply, unlike `setProblem(undefined)`. */
+  clearProblem(): void {
+    this.#problem = undefined;
   }
 
   failed(error?: unknown): void {
@@ -87,7 +96,7 @@ export class ConnectionState {
     // A client can move to another master without reporting a lost connection.
     this.lost('moved');
     this.#phase = 'ready';
-    this.problem = undefined;
+    this.clearProblem();
     for (const resolve of this.#waiters.splice(0)) resolve();
     this.#listener.ready();
   }
