@@ -168,7 +168,10 @@ export class ErrorReporter {
   }
 }
 
-/** Leaves out what a diagnosis says about holds, which changes with each step of a failover. */
+/**
+ * Leaves out what a diagnosis says about holds, which changes with each step of a failover. Core's `warnOfWait()` uses the
+ * same key. Importing it would keep this package from loading beside a core that does not export it.
+ */
 function keyOf({ cause, message }: SwitchmasterError): string {
   return cause instanceof Error ? cause.message : message;
 }

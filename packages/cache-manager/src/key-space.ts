@@ -63,12 +63,22 @@ export class KeySpace {
     throw validate.invalid('pattern', expected, validate.show(glob));
   }
 
-  /** A Keyv may change its own namespace. If the Keyv is unknown, only a default counts as changed on purpose. */
+  /**
+   * The namespace that the application intends, or `undefined` if any is acceptable. The first matching row applies.
+   *
+   * | the namespace                   | expected                        | reason                                     |
+   * | ------------------------------- | ------------------------------- | ------------------------------------------ |
+   * | is the first one assigned       | the store's option, if any      | Keyv overwrites it when it takes a store.  |
+   * | changed, and the owner is known | the owner's, or the initial one | A Keyv may change its own namespace.       |
+   * | changed from a default          | the store's option, if any      | Applications replace a default on purpose. |
+   * | changed from any other          | the first one assigned          | A second Keyv probably took the store.     |
+   */
   #expectedNamespace(): string | undefined {
     const first = this.#firstAssigned;
     if (this.#namespace === first) return this.#configured;
     if (this.owner) return this.owner.namespace || this.#options.namespace;
-    return first === 'keyv' || first === this.#options.namespace ? this.#configured : first;
+    const wasDefault = first === 'keyv' || first === this.#options.namespace;
+    return wasDefault ? this.#configured : first;
   }
 
   #warnIfOverwritten(): void {
