@@ -20,8 +20,10 @@ export interface ClientSummary {
   lostWithoutCrash: number;
   /**
    * Acknowledged writes lost in planned failovers while this process, which proxies the replication, had an
-   * event-loop stall ("stood still"). The name is kept because it is a key of the `--json` output.
+   * event-loop stall.
    */
+  lostDuringStall: number;
+  /** The same as {@link lostDuringStall}, for programs that read this key of the `--json` output. */
   lostStandingStill: number;
   /**
    * Acknowledged writes lost when the master was killed, frozen or isolated. Expected, since replication is
@@ -40,11 +42,12 @@ export function summarize(seed: number, outcomes: readonly EpisodeResult[]): Sum
   const clients: Record<string, ClientSummary> = {};
   for (const { plan, clientStats, maxStallMs } of outcomes) {
     for (const { fault } of plan.steps) faults[fault.name] = (faults[fault.name] ?? 0) + 1;
-    const lossKey = isLossExpected({ plan, maxStallMs }) ? 'lostStandingStill' : 'lostWithoutCrash';
+    const lossKey = isLossExpected({ plan, maxStallMs }) ? 'lostDuringStall' : 'lostWithoutCrash';
     for (const { client, stats } of clientStats) {
       const sum = (clients[client] ??= {
         acknowledged: 0,
         lostWithoutCrash: 0,
+        lostDuringStall: 0,
         lostStandingStill: 0,
         lostInCrashes: 0,
         failed: 0,
@@ -53,6 +56,7 @@ export function summarize(seed: number, outcomes: readonly EpisodeResult[]): Sum
       });
       sum.acknowledged += stats.acked;
       sum[plan.mayLose ? 'lostInCrashes' : lossKey] += stats.lost;
+      sum.lostStandingStill = sum.lostDuringStall;
       sum.failed += stats.failed;
       sum.hung += stats.hung;
       sum.longestGapMs = Math.max(sum.longestGapMs, stats.longestGapMs);
