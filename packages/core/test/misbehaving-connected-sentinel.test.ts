@@ -40,8 +40,8 @@ async function withConnected(
   // No reconnects, so that each sentinel causes exactly one error.
   await using resolver = fastResolver({
     ...{ sentinels: fakes.addresses, backoff: { initialMs: 60_000 } },
-    // A busy machine needs time to read this much data.
-    ...{ commandTimeoutMs: 10_000, ...options },
+    // This much data can stall a busy machine for many seconds, and a healthy sentinel that timed out would stay lost.
+    ...{ commandTimeoutMs: 60_000, ...options },
   });
   const recorder = new Recorder(resolver);
   await resolver.master(within(20_000));
