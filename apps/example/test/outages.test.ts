@@ -10,6 +10,7 @@ import { createRedis } from '@switchmaster/ioredis';
 import { getRedisToken, SwitchmasterModule } from '@switchmaster/nestjs';
 import { ioredis } from '@switchmaster/nestjs/ioredis';
 import { createClient } from '@switchmaster/node-redis';
+import { loopback } from '@switchmaster/test-support/loopbacks';
 import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
 import { createGlideClient } from '@switchmaster/valkey-glide';
 import { Logger as GlideLogger } from '@valkey/valkey-glide';
@@ -133,7 +134,11 @@ const addressOf = ({ host, port }: NodeAddress): NodeAddress => ({ host, port })
 
 async function startServers({ client, fault }: Cell) {
   const name = `${client}-${fault.replace(' ', '-')}`;
-  const [first, next, spare] = await Promise.all([startFakeNode(), startFakeNode(), startFakeNode()]);
+  const [first, next, spare] = await Promise.all([
+    startFakeNode({ host: loopback }),
+    startFakeNode({ host: loopback }),
+    startFakeNode({ host: loopback }),
+  ]);
   const sentinel = await startFakeSentinel({ name, master: addressOf(first) });
   onTestFinished(
     async () => void (await Promise.all([first, next, spare, sentinel].map((one) => one.close()))),

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { closedPort } from '@switchmaster/test-support/closed-port';
+import { loopback } from '@switchmaster/test-support/loopbacks';
 import {
   eventually,
   startCluster,
@@ -161,7 +162,7 @@ describe.each(causes)('$title', ({ setUp, fault, logs, omits, except = {} }) => 
   test.each((Object.keys(places) as Place[]).filter((place) => except[place] !== false))(
     'in %s',
     async (place) => {
-      await using master = await startFakeNode();
+      await using master = await startFakeNode({ host: loopback });
       await using sentinel = await startFakeSentinel({ master });
       const log = places[place](setUp({ master, sentinel }));
       const untilLogged = (line: RegExp) =>

@@ -1,5 +1,6 @@
 import { connect } from 'node:net';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { Reservations } from '../process/ports.ts';
 import type { Address } from '../wire/address.ts';
 import { selfSignedCertificate } from '../certificate.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -198,7 +199,9 @@ describe('FakeSentinel', () => {
   });
 
   test('drops, refuses and accepts connections', async () => {
-    const sentinel = await fake();
+    const ports = new Reservations();
+    onTestFinished(() => ports.release());
+    const sentinel = await fake({ port: await ports.port('127.0.0.1') });
     const connection = await client(sentinel);
     expect(sentinel.connections).toBe(1);
     await sentinel.refuse();

@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { Reservations } from '../process/ports.ts';
 import { eventually } from '../eventually.ts';
 import { type FakeSentinel, startFakeSentinel } from '../fakes/fake-sentinel.ts';
 import { expectNoLeaks, type HandleCounts, snapshotHandles } from '../leaks.ts';
@@ -10,7 +11,9 @@ describe('RedisClient', () => {
 
   beforeEach(async () => {
     before = snapshotHandles();
-    server = await startFakeSentinel();
+    const ports = new Reservations();
+    onTestFinished(() => ports.release());
+    server = await startFakeSentinel({ port: await ports.port('127.0.0.1') });
   });
 
   afterEach(async () => {

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { Reservations } from '../process/ports.ts';
 import { eventually } from '../eventually.ts';
 import { startFakeNode } from '../fakes/fake-node.ts';
 import { expectNoLeaks, type HandleCounts, snapshotHandles } from '../leaks.ts';
@@ -141,7 +142,9 @@ describe('TcpProxy', () => {
   });
 
   test("closes the client's connection when the server refuses", async () => {
-    await using node = await startFakeNode();
+    const ports = new Reservations();
+    onTestFinished(() => ports.release());
+    await using node = await startFakeNode({ port: await ports.port('127.0.0.1') });
     const proxy = await start({ to: node });
     await node.refuse();
     const client = await dial(proxy);
