@@ -69,7 +69,16 @@ function download({ release, libraries, name }, folder) {
 export function mirror() {
   if (!onPath('apt-get')) return undefined;
   const targets = run('apt-get', ['indextargets', '--format', '$(LABEL) $(SITE)']).split('\n');
-  return targets.find((line) => line.startsWith('Debian '))?.split(' ')[1];
+  return targets.find((line) => line.startsWith('Debian '))?.split(' ')[1] ?? configuredMirror();
+}
+
+/** The labels come from the package lists, which a container image does not have before `apt-get update`. */
+function configuredMirror() {
+  const [system, release] = run('sh', ['-c', '. /etc/os-release; echo "$ID $VERSION_CODENAME"']).split(/\s/);
+  if (system !== 'debian') return undefined;
+  const filters = [`Release: ${release}`, 'Component: main'];
+  const sites = run('apt-get', ['indextargets', '--no-release-info', '--format', '$(SITE)', ...filters]);
+  return sites.split('\n').find(Boolean);
 }
 
 /** A shell script that starts the server with its own dynamic loader and C library. */
