@@ -65,5 +65,5 @@ export async function horizontalOverflow(page: Page): Promise<number> {
 /** Saves a screenshot for the README when run with `--screenshots`. */
 export async function screenshot(page: Page, name: string): Promise<void> {
   if (!process.env['SCREENSHOTS']) return;
-  await page.screenshot({ path: new URL(`../docs/${name}.png`, import.meta.url).pathname });
+  await page.screenshot({ path: `${import.meta.dirname}/../docs/${name}.png` });
 }
