@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { defineConfig, type Rolldown } from 'tsdown';
+import { disposeFallback } from './tsdown.plugins.ts';
 
 type Exports = Record<string, string | { '@switchmaster/source'?: string }>;
 
@@ -30,7 +31,7 @@ export default defineConfig({
   platform: 'node',
   target: 'node20.19',
   sourcemap: true,
-  plugins: [requireInCommonJs],
+  plugins: [requireInCommonJs, disposeFallback],
   outputOptions: {
     // Node.js keeps the source text of loaded modules in memory. Editors read the JSDoc from the declaration files.
     comments: { jsdoc: false },

@@ -1,5 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { defineConfig, type UserConfig } from 'tsdown';
+import { disposeFallback } from './tsdown.plugins.ts';
 
 // Builds the single package for `npm install git+https://…`. It exports `@switchmaster/ioredis` as `./ioredis`, and so on.
 
@@ -25,6 +26,7 @@ const common: UserConfig = {
   platform: 'node',
   target: 'node20.19',
   tsconfig: 'tsconfig.base.json',
+  plugins: [disposeFallback],
   logLevel: 'warn',
   checks: { legacyCjs: false },
   dts: { oxc: true },

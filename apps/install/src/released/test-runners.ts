@@ -25,14 +25,14 @@ const jestFlags = '--runInBand --transform={} --cacheDirectory=cache';
 const commands = {
   jest29: `jest29/bin/jest.js ${jestFlags}`,
   jest30: `jest/bin/jest.js ${jestFlags}`,
-  vitest: 'vitest/vitest.mjs run --globals fake-timers',
+  vitest: 'vitest/vitest.mjs run --globals fake-timers test-kit',
 };
 
-/** Runs the tests of mocks and fake timers in each runner. Jest exits only if they leave nothing open. */
+/** Runs the tests of mocks, fake timers and the test kit in each runner. Jest exits only if they leave nothing open. */
 export async function expectTestRunners(): Promise<void> {
   await using project = await TempProject.create(dependencies);
   await installTarballs(project);
-  for (const name of ['fake-timers', 'jest-mocks'])
+  for (const name of ['fake-timers', 'jest-mocks', 'test-kit'])
     await copyFile(join(root, `apps/install/programs/${name}.cjs`), join(project.path, `${name}.test.js`));
   await using cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
   const sentinels = cluster.sentinels.map(({ host, port }) => ({ host, port }));
