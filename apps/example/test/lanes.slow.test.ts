@@ -1,4 +1,5 @@
 import { createResolver } from '@switchmaster/core';
+import { allowWarning } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { openCustomClient } from '../src/lanes/custom-client.ts';
@@ -7,6 +8,7 @@ import { openNodeRedis } from '../src/lanes/node-redis.ts';
 import { openGlide } from '../src/lanes/valkey-glide.ts';
 
 test("each lane's write outlasts the default timeouts of node-redis (5 s) and GLIDE (10 s)", async () => {
+  allowWarning(/is still waiting for/);
   await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 11_500 });
   await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
   const lanes = await Promise.all(
