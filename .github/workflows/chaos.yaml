@@ -19,8 +19,8 @@ jobs:
       matrix:
         test: [guard, kubernetes]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
       - run: npx --yes pnpm@12 install

@@ -13,7 +13,7 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # The same checks as before a merge. The other jobs repeat the tests on other versions.
+  # All groups of `.ci/run`. The other jobs repeat the tests on other versions.
   check:
     name: check (${{ matrix.group }})
     runs-on: ubuntu-latest
@@ -25,7 +25,7 @@ jobs:
       matrix:
         group: [static, tests, faults, packaging]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
@@ -40,8 +40,8 @@ jobs:
       matrix:
         node: [20, 22, 24, 26]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
       - run: npx --yes pnpm@12 test --all
@@ -57,8 +57,8 @@ jobs:
       matrix:
         server: ['redis:6.2', 'redis:7', 'redis:8', 'valkey/valkey:8', 'valkey/valkey:9']
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
       # The same files as in scripts/matrix.mjs.
@@ -71,8 +71,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
       - run: npx --yes pnpm@12 matrix --runtime bun,deno
