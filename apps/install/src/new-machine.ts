@@ -15,7 +15,7 @@ const documented = (script: string): string =>
 await using user = await NewUser.create();
 console.log(await user.shell('id; pwd; node --version; npm --version; "$REDIS_SERVER" --version'));
 
-await check('demo', async () => console.log(await user.shell(documented('demo'))));
+await check('demo', async () => expectLine(await user.shell(documented('demo')), 'acknowledged writes'));
 await check('test', async () =>
   console.log(await user.shell(`${documented('test')} "$@"`, process.argv.slice(2))),
 );

@@ -1,4 +1,4 @@
-// `pnpm check:released [filter…]` checks the tarballs against the frozen material in `apps/install/released`, with the
+// `pnpm check:released [--except] [filter…]` checks the tarballs against the frozen material in `apps/install/released`, with the
 // lowest and newest version of each peer dependency, in test runners, and with `declaration: true`. Run `pnpm pack:all` first.
 
 import { Checks } from '../checks.ts';

@@ -1,0 +1,37 @@
+name: nightly
+
+# Runs the long searches with new seeds. Before a merge, the seeds are fixed.
+on:
+  schedule:
+    - cron: '0 1 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  search:
+    runs-on: ubuntu-latest
+    # `.ci/run` installs servers and a browser from Debian.
+    container: { image: 'node:20-bookworm', options: --init }
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      # A search counts up from its seed, so the seeds of two days must be far apart.
+      - name: Take the seed from the date
+        run: |
+          day=$(($(date +%s) / 86400))
+          echo "SEED=${day}0000" >>"$GITHUB_ENV"
+      - run: .ci/run --all --seed="$SEED" faults
+      - name: How to replay a finding
+        if: failure()
+        run: |
+          tee -a "$GITHUB_STEP_SUMMARY" <<EOF
+          Check out $GITHUB_SHA. To replay:
+          - a finding of the model or the explorer, run the command that the log prints with it. For the step explorer-valkey, add --server valkey-9.
+          - episode N of chaos: npx pnpm@12 chaos --seed $SEED --first N --episodes 1
+          - the whole run: .ci/run --all --seed=$SEED faults
+          EOF
