@@ -92,3 +92,8 @@ test('just after a planned move, a PING that times out is degraded, and a reply 
   const states = [timeout, pong].map((ping) => evaluateHealth(healthy, ping, undefined, true).state);
   expect(states).toEqual(['degraded', 'up']);
 });
+
+test.each([pong, new Error('Closed.')])('puts no period before a semicolon (PING: %s)', (ping) => {
+  const { data } = evaluateHealth({ ...healthy, phase: 'discovering', sentinels: [lost] }, ping, 'Refused.');
+  expect(data.message).toMatch(/^(Closed; )?Refused; no sentinel/);
+});

@@ -38,11 +38,13 @@ export function evaluateHealth(
   const problems = problemsOf(topology, connected, noMasterReason);
   if (failure) {
     const state = isFailover(topology) || hasJustMoved ? 'degraded' : 'down';
-    return { state, data: { ...data, message: [failure.message, ...problems].join('; ') } };
+    return { state, data: { ...data, message: join([failure.message, ...problems]) } };
   }
   if (problems.length === 0) return { state: 'up', data };
-  return { state: phase === 'closed' ? 'down' : 'degraded', data: { ...data, message: problems.join('; ') } };
+  return { state: phase === 'closed' ? 'down' : 'degraded', data: { ...data, message: join(problems) } };
 }
+
+const join = (problems: string[]): string => problems.join('; ').replaceAll('.; ', '; ');
 
 /**
  * Whether a failover is in progress. Holding commands for lack of a majority of the sentinels does not count,
