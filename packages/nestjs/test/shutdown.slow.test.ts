@@ -17,7 +17,6 @@ import { libraries, pool, type Library } from './libraries.ts';
 
 const shutdownTimeoutMs = 500;
 const carelessApp = await bundleProgram('packages/nestjs/test/programs/unhandled-commands.ts');
-const signalledApp = await bundleProgram('packages/nestjs/test/programs/sigterm.ts');
 
 const before = snapshotHandles();
 let cluster: Cluster;
@@ -131,17 +130,6 @@ test.each([
     ]);
   },
 );
-
-test.each([
-  ['nothing', 'SIGTERM'],
-  ['a command', 1],
-  ['a command, with a handler', 3],
-])('after SIGTERM, a shutdown that rejects %s ends with %s', async (variant, end) => {
-  await using small = await startCluster({ replicas: 0, sentinels: 1 });
-  const program = new Program(signalledApp, [variant, `127.0.0.1:${small.sentinels[0]?.port}`]);
-  await program.end();
-  expect(program.child.signalCode ?? program.child.exitCode).toBe(end);
-});
 
 test('an open request outlasts a failover, unless `shutdownTimeoutMs` is set', async () => {
   await using small = await startCluster({ replicas: 1, sentinels: 1 });

@@ -128,6 +128,12 @@ describe('without Redis', () => {
     expect(started.lines).toContainEqual(expect.stringMatching(/^warn Starting without Redis: /));
   });
 
+  test('wait: logs a cause once for all clients', async () => {
+    const connection = root({ sentinels: nowhere, startupTimeoutMs: 1000 });
+    await using started = await start([connection, SwitchmasterModule.forFeature({ cache: ioredis() })]);
+    expect(started.lines.filter((line) => line.includes('Starting without Redis'))).toHaveLength(1);
+  });
+
   test.each(cases)('require, %s: fails the startup and leaks no handles', async (_, overrides, code) => {
     const before = snapshotHandles();
     const other = SwitchmasterModule.forRoot({

@@ -39,17 +39,13 @@ export class ManagedClient {
     this.connected.catch(() => {});
   }
 
-  /** Closes the client gracefully, or destroys it after `timeoutMs`. */
+  /** Closes the client gracefully. Rejects after `timeoutMs`. */
   async close(timeoutMs: number): Promise<void> {
-    try {
-      const timeoutError = (): Error => new Error(`The client did not close within ${timeoutMs} ms.`);
-      await withTimeout(this.#driver.close(this.instance), timeoutMs, timeoutError);
-    } catch {
-      await this.#destroy();
-    }
+    const timeoutError = (): Error => new Error(`The client did not close within ${timeoutMs} ms.`);
+    await withTimeout(this.#driver.close(this.instance), timeoutMs, timeoutError);
   }
 
-  async #destroy(): Promise<void> {
+  async destroy(): Promise<void> {
     try {
       const timeoutError = (): Error =>
         new Error(`The client was not destroyed within ${destroyTimeoutMs} ms.`);

@@ -1,4 +1,9 @@
+import { spawnSync } from 'node:child_process';
+import { pathToFileURL } from 'node:url';
+import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { expect, onTestFinished, test, vi } from 'vitest';
+
+const bundle = pathToFileURL(await bundleProgram('packages/nestjs/src/connection/unhandled-rejections.ts'));
 
 test('copies of the package share one listener, which ends with the last shutdown', async () => {
   const first = await import('./unhandled-rejections.ts');
@@ -12,4 +17,18 @@ test('copies of the package share one listener, which ends with the last shutdow
     await stop();
   }
   expect(process.listenerCount('unhandledRejection')).toBe(before);
+});
+
+test('a rejection that the second copy has delayed fails the process after its signal', () => {
+  const program = `
+    await import('${bundle.href}?first');
+    const { delayRejections } = await import('${bundle.href}?second');
+    const stop = delayRejections(() => true, 'SIGTERM');
+    Promise.reject(new Error('delayed'));
+    await stop();
+    setTimeout(() => {}, 10_000);
+    process.kill(process.pid, 'SIGTERM');
+  `;
+  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '--eval', program]);
+  expect([status, String(stderr)]).toEqual([1, expect.stringContaining('Error: delayed')]);
 });

@@ -1,31 +1,85 @@
-// Rejects promises during a shutdown. The arguments select what else the application does.
-import { setImmediate } from 'node:timers/promises';
+// A service that shuts down as soon as it has started. The first argument is a sentinel, and the others select what it does.
 import timers from 'node:timers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Redis } from 'ioredis';
+import { moduleOf, start } from '../applications.ts';
 
+const sentinels = [JSON.parse(process.argv[2] ?? '') as { host: string; port: number }];
 const has = (argument: string): boolean => process.argv.includes(argument);
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
-if (has('skipped')) {
+if (has('hang')) {
+  // Shortens the time that the hooks get. The module reads the timer when it is loaded.
   const { setTimeout } = timers;
-  Object.assign(timers, { setTimeout: (callback: () => void) => setTimeout(callback, 1) });
+  Object.assign(timers, {
+    setTimeout: (run: () => void, ms: number) => setTimeout(run, ms === 30_000 ? 1 : ms),
+  });
 }
-const { delayRejections, isClosedError } = await import('../../src/connection/unhandled-rejections.ts');
+const { getRedisToken, SwitchmasterModule } = await import('../../src/index.ts');
+const { ioredis } = await import('../../src/ioredis/index.ts');
 
-if (has('listener')) process.once('unhandledRejection', (reason) => print(`listener: ${String(reason)}`));
-if (has('catch')) process.on('uncaughtException', (error, origin) => print(`${origin}: ${error.name}`));
-// Two applications shut down at once.
-const stops = has('plain') ? [] : [delayRejections(() => false), delayRejections(isClosedError)];
-const close = (): Promise<unknown> => Promise.all(stops.map((stop) => stop()));
+function plainModule(connectionName: string): ReturnType<typeof moduleOf> {
+  const redis = new Redis({ name: 'mymaster', sentinels }).on('error', () => {});
+  const useValue = Object.assign(redis, { onApplicationShutdown: () => redis.disconnect() });
+  return { ...moduleOf({ providers: [{ provide: getRedisToken(connectionName), useValue }] }), global: true };
+}
 
-if (has('job')) await close();
-if (has('unrelated')) void Promise.reject(new Error('unrelated'));
-// oxlint-disable-next-line typescript/prefer-promise-reject-errors -- Node.js wraps such a reason
-if (has('string')) void Promise.reject('unrelated');
-if (has('closed')) void Promise.reject(new Error('Connection is closed.'));
-await setImmediate();
-print('hooks finished');
-// A hook has thrown, so Nest skips the module's hook, and something else keeps the process alive.
-if (has('skipped')) setTimeout(() => print('still running'), 10_000);
-else await close();
-// oxlint-disable-next-line unicorn/no-process-exit -- jobs often end like this
-if (has('exit')) process.exit(0);
+function ourModule(connectionName: string): ReturnType<typeof moduleOf> {
+  const client = ioredis({ maxRetriesPerRequest: null });
+  const options = { connectionName, client, startup: 'background', shutdownTimeoutMs: 100 } as const;
+  return SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, commandTimeoutMs: 20_000, ...options });
+}
+
+async function onApplicationShutdown(): Promise<void> {
+  // Only the module closes its client before this hook has finished.
+  if (has('outage') && !has('plain')) await Promise.allSettled(clients.map((redis) => redis.ping()));
+  if (has('bug')) void Promise.reject(new Error('bug'));
+  // oxlint-disable-next-line typescript/prefer-promise-reject-errors -- Node.js wraps such a reason
+  if (has('string')) void Promise.reject('bug');
+  await sleep(has('hang') ? 2000 : 1);
+  print('hook');
+}
+
+function addListeners(): void {
+  if (has('listener')) process.once('unhandledRejection', () => print('listener'));
+  if (has('catch')) process.on('uncaughtException', (error) => print(`caught ${error.name}`));
+  if (has('vitest'))
+    process.on('unhandledRejection', () => {
+      if (process.listenerCount('unhandledRejection') === 1) process.exitCode = 2;
+    });
+}
+
+function shutDownBySignal(): void {
+  app.enableShutdownHooks();
+  const keepAlive = setInterval(() => {}, 1000);
+  let signals = 0;
+  if (has('handler'))
+    process.on('SIGTERM', () => {
+      if (++signals < 2) return;
+      process.exitCode = 3;
+      clearInterval(keepAlive);
+    });
+  process.kill(process.pid, 'SIGTERM');
+}
+
+async function close(): Promise<void> {
+  await app.close();
+  if (has('job')) throw new Error('Connection is closed.');
+  await Promise.allSettled(commands);
+  await sleep(1);
+  print('cleanup');
+  // oxlint-disable-next-line unicorn/no-process-exit -- jobs often end like this
+  if (has('exit')) process.exit(0);
+}
+
+const names = has('two') ? ['first', 'second'] : ['first'];
+const { app } = await start(names.map(has('plain') ? plainModule : ourModule), {
+  providers: [{ provide: 'hook', useValue: { onApplicationShutdown } }],
+});
+const clients = names.map((name) => app.get<Redis>(getRedisToken(name)));
+if (!has('outage')) await Promise.all(clients.map((redis) => redis.ping()));
+const commands = has('blpop') ? clients.map((redis) => redis.blpop('jobs', 0)) : [];
+for (const command of commands) void command.then(String);
+addListeners();
+if (has('signal')) shutDownBySignal();
+else void close();
