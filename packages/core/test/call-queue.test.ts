@@ -488,12 +488,60 @@ describe('a call that its library leaves pending', () => {
   it.each([
     ['returns', () => {}],
     ['never settles', never],
-  ])('is in doubt after the factory has closed, if `close` %s', async (_, close) => {
+  ])('is in doubt if the factory closes without a master, and `close` %s', async (_, close) => {
     await using fixture = await createFixture({ close, masterTimeoutMs: 300 });
     await fixture.clients.get();
     const { outcome } = await startCall(fixture, { repeat: 'lost' });
+    await fixture.fakes.master.close();
+    await eventually(() => !fixture.resolver.topology.verified);
     await fixture.clients.close();
+    await fixture.resolver.close();
     expect(await outcome).toBe('IN_DOUBT');
+  });
+
+  it.each([
+    ['lost', ({ fakes }: Fixture) => fakes.master.close()],
+    ['replaced', (fixture: Fixture) => hold(fixture).then(() => promote(fixture))],
+  ])('is in doubt if its master is %s after the factory has closed', async (_, fail) => {
+    await using fixture = await createFixture();
+    const { outcome } = await startCall(fixture);
+    await fixture.clients.close();
+    await fail(fixture);
+    expect(await outcome).toBe('IN_DOUBT');
+  });
+
+  it('gets the reply of a healthy master after close(), even if another client suspects that master', async () => {
+    await using fixture = await createFixture();
+    const { first, outcome } = await startCall(fixture, { blocking: true });
+    await fixture.clients.close();
+    fixture.resolver.suspect(addressOnly(fixture.fakes.master), new Error('reset'));
+    // Longer than a call on a lost master may stay in flight.
+    await sleep(1200);
+    first.resolve(1);
+    expect(await outcome).toBe(1);
+  });
+
+  it('is awaited by a graceful close on a healthy master, so that the resolver can be closed next', async () => {
+    await using fixture: Fixture = await createFixture({
+      close: (): unknown => first.result,
+      masterTimeoutMs: 300,
+    });
+    await fixture.clients.get();
+    const { first, outcome } = await startCall(fixture, { blocking: true });
+    const closed = fixture.clients.close().then(() => fixture.resolver.close());
+    // Longer than `close` is awaited without a call.
+    await sleep(3200);
+    first.resolve(1);
+    await closed;
+    expect(await outcome).toBe(1);
+  });
+
+  it("is not resent to the same master with `repeat: 'moved'` if its client stops replying", async () => {
+    await using fixture = await createFixture({ masterTimeoutMs: 1000 });
+    await fixture.clients.get();
+    const { outcome, ports } = await startCall(fixture, { repeat: 'moved' });
+    await expect(fixture.clients.run(timeOut)).rejects.toThrow('timed out');
+    expect([await outcome, ports]).toEqual(['IN_DOUBT', [fixture.fakes.master.port]]);
   });
 });
 

@@ -105,11 +105,11 @@ export class ClientHandle<Client> {
   }
 
   /** Abandons the calls that are still in flight after `timeoutMs`. Some libraries never settle them once closed. */
-  async abandonCallsAfter(timeoutMs: number): Promise<void> {
+  async abandonCallsAfter(timeoutMs: number, isStillLost: () => boolean = () => true): Promise<void> {
     const releaseProcess = keepProcessAlive();
     await this.idle('all', timeoutMs);
     releaseProcess();
-    for (const reject of this.#rejectors) reject(abandoned);
+    if (isStillLost()) for (const reject of this.#rejectors) reject(abandoned);
   }
 
   callStarted(isBlocking: boolean): void {

@@ -13,8 +13,8 @@ export interface ClientFactoryOptions<Client> {
     connectionOptions: () => Promise<NodeConnectionOptions>,
   ) => Client | Promise<Client>;
   /**
-   * Closes a client that is no longer used. It is awaited for at most `masterTimeoutMs`, or 3 s if that is longer. Its errors
-   * are ignored.
+   * Closes a client that is no longer used. It is awaited while a call is in flight on a healthy master, and otherwise for at
+   * most `masterTimeoutMs`, or 3 s if that is longer. Its errors are ignored.
    */
   readonly close: (client: Client) => unknown;
   /**
@@ -98,8 +98,8 @@ export interface ClientFactory<Client> extends AsyncDisposable {
   /** Creates a new client for the same master, such as after a password change. The old one is closed after its last call. */
   renew(): void;
   /**
-   * Closes the current client, or one that is still being created once it is ready. Queued calls reject with `reason`, and
-   * calls that are still in flight a second later with `IN_DOUBT`. The resolver stays open.
+   * Closes the current client, or one that is still being created once it is ready. Queued calls reject with `reason`. Calls
+   * in flight are left to the library, or reject with `IN_DOUBT` if the master is replaced or lost. The resolver stays open.
    */
   close(reason?: Error): Promise<void>;
 }
