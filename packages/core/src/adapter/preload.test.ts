@@ -10,3 +10,13 @@ test('hooks from two copies of the package print a line once', async () => {
   copy.preloadSettings().log('denied');
   expect(write.mock.calls).toEqual([['switchmaster: denied\n']]);
 });
+
+test("the check at exit does not throw if the library's files have been removed", () => {
+  using once = vi.spyOn(process, 'once').mockReturnThis();
+  const patchLoaded = vi.fn<() => boolean>(() => {
+    throw new Error('ENOENT');
+  });
+  preloadSettings().patchUnseen(['ioredis'], patchLoaded.mockReturnValueOnce(false));
+  expect(once.mock.lastCall?.[1]).not.toThrow();
+  expect(patchLoaded).toHaveBeenCalledTimes(2);
+});
