@@ -1,3 +1,4 @@
+import timers from 'node:timers';
 import { expect, test, vi } from 'vitest';
 import { register } from '../src/register/index.ts';
 
@@ -13,6 +14,7 @@ const createClass = () =>
 
 test('warns about a patched class that is never instantiated, as in a bundle with several copies of ioredis', () => {
   vi.useFakeTimers();
+  using _ = vi.spyOn(timers, 'setTimeout').mockImplementation(setTimeout);
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   try {
     const used = createClass();

@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { setTimeout } from 'node:timers';
 import type { FailoverStream } from '@switchmaster/core';
 import { MessageCounter } from '@switchmaster/core/internal';
 

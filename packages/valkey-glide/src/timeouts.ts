@@ -1,3 +1,4 @@
+import { clearInterval, setInterval } from 'node:timers';
 import { LinkedList } from './linked-list.ts';
 
 interface Entry {

@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import timers from 'node:timers';
 import { logRestrictions, preloadSettings } from '@switchmaster/core/internal';
 import { Hook } from 'require-in-the-middle';
 import { exportedClass, loadedClasses } from '../library.ts';
@@ -30,7 +31,7 @@ const { isEnabled, log, patchUnseen } = preloadSettings();
 export function register(Redis: object): void {
   if (!isEnabled || !isRedisClass(Redis)) return;
   patchClass(Redis, 'ioredis', log);
-  setTimeout(() => isUnused(Redis) && log(unusedWarning), unusedAfterMs).unref();
+  timers.setTimeout(() => isUnused(Redis) && log(unusedWarning), unusedAfterMs).unref();
 }
 
 if (isEnabled) {

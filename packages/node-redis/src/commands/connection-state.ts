@@ -1,3 +1,4 @@
+import { clearTimeout, setTimeout } from 'node:timers';
 import { abortedTransactionMs } from '@switchmaster/core/internal';
 import { sendFirst } from '../internals.ts';
 import { isOrdinaryError, type Client, type Library } from '../library.ts';

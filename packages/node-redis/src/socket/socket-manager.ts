@@ -1,6 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import { Socket } from 'node:net';
 import type { Duplex, DuplexOptions } from 'node:stream';
+import { clearTimeout, setTimeout } from 'node:timers';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import { createFailoverStream, type AdapterStreamOptions, type Credentials } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';

@@ -1,3 +1,4 @@
+import { clearInterval, setInterval } from 'node:timers';
 import { createNoopMeter, metrics, type Meter } from '@opentelemetry/api';
 
 const pollIntervalMs = 500;
