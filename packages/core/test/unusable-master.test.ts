@@ -26,6 +26,15 @@ it.each([undefined, 'secret'])(
   },
 );
 
+it('an address that accepts connections but has never replied gets both hints', async () => {
+  await using fakes = await startFakes();
+  fakes.master.hang();
+  await using resolver = fastResolver({ sentinels: fakes.addresses, commandTimeoutMs: 300 });
+  await eventually(() =>
+    expect(resolver.diagnose()?.message).toMatch(/raise `commandTimeoutMs`.*set `mapAddress`/),
+  );
+});
+
 it('a connected stream warns once in each outage in which its commands wait', async () => {
   const noReply = /still waiting for "mymaster".* did not reply to .*raise `commandTimeoutMs`\.$/;
   expectWarnings(noReply, noReply);

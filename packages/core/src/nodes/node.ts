@@ -103,7 +103,7 @@ export function nodeFailure(cause: unknown, endpoint: Endpoint): SwitchmasterErr
   const isSlow = error.code === 'TIMED_OUT';
   const advice = 'If it is only slow, raise `commandTimeoutMs`.';
   const failure = isSlow ? new SwitchmasterError(error.code, `${error.message} ${advice}`) : error;
-  if (isSlow || hasReplied(endpoint)) reachedServerErrors.add(failure);
+  if (hasReplied(endpoint)) reachedServerErrors.add(failure);
   return failure;
 }
 
