@@ -309,6 +309,31 @@ describe('optionsFromEnv()', () => {
     );
   });
 
+  it.each([
+    ['SENTINEL_ENDPOINTS=tcp://s1:26379 SENTINEL_SERVICE=m', true],
+    ['SENTINEL=true SENTINEL_ADDRS=s1', true],
+    ['TLS_MODE=required TLS_CA_FILE=ca.pem', true],
+    ['SSL_CA_CERTS=ca.pem', true],
+    ['SENTINEL_URL= TLS_CA=', false],
+    ['SENTINEL=false SENTINEL_URL=s1', false],
+    ['SENTINEL_ENABLED=0 SENTINEL_URL=s1', false],
+    ['MODE=standalone SENTINEL_URL=s1', false],
+    ['SENTINELS=s1 SENTINEL=false', false],
+    ['SENTINELS=s1 SENTINEL=true', false],
+    ['TLS_MODE=Disabled TLS_CA=ca.pem', false],
+    ['TLS=0 TLS_CA=ca.pem', false],
+    ['TLS=1 TLS_MODE=required', false],
+    ['SENTINEL_SERVICE_HOST=s1 SENTINEL_SERVICE_PORT=26379 SENTINEL_PORT_26379_TCP_ADDR=s1', false],
+  ])('only warns about the REDIS_ variables %s: %s', (line, warns) => {
+    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    const pairs = line.split(' ').map((pair) => `REDIS_${pair}`.split('=') as [string, string]);
+    const options = optionsFromEnv({ REDIS_HOST: 'r1', ...Object.fromEntries(pairs) });
+    const named = warn.mock.calls.map(([text]) => String(text).split(/ (?:is|are) ignored/)[0]);
+    expect(named).toEqual(warns ? [pairs.map(([name]) => name).join(', ')] : []);
+    const supported = pairs.filter(([name]) => ['REDIS_SENTINELS', 'REDIS_TLS'].includes(name));
+    expect(options).toEqual(optionsFromEnv({ REDIS_HOST: 'r1', ...Object.fromEntries(supported) }));
+  });
+
   it('names the variables to set if there is no address', () => {
     expect(() => optionsFromEnv({ REDIS_PASSWORD: 'secret' })).toThrow(
       'No Redis address was found in the environment. Set REDIS_SENTINELS',

@@ -15,6 +15,10 @@ import {
 const tlsTexts = ['ca', 'cert', 'key', 'servername'] as const;
 const tlsSwitches = ['TLS_ENABLED', 'ENABLE_TLS', 'USE_TLS', 'SSL', 'USE_SSL'];
 const sentinelSwitches = ['SENTINEL_ENABLED', 'ENABLE_SENTINEL', 'USE_SENTINEL'];
+/** Not a prefix, because Kubernetes sets `REDIS_SENTINEL_SERVICE_HOST` and others for a Service named redis-sentinel. */
+const impliesSentinel =
+  /^REDIS_SENTINEL(_(ENDPOINTS?|ADDR(S|ESS|ESSES)?|UR[IL]S?|SERVERS|SERVICE(_NAME)?))?$/;
+const impliesTls = /^REDIS_(TLS|SSL)_(MODE|(CA|CA_CERTS?|CERT|KEY)(_FILE|_PATH)?)$/;
 
 /**
  * Messages about the variables that are set but not applied, other than by a documented precedence. They are warnings
@@ -130,6 +134,7 @@ interface UnsupportedSetting {
 }
 
 function unsupportedSettings(
+  env: Environment,
   { node, sentinel, database }: DeploymentEnvironment,
   { kind, url }: Location,
 ): UnsupportedSetting[] {
@@ -142,6 +147,9 @@ function unsupportedSettings(
   const ifSentinel = (suffixes: string[]): string[] => (kind === 'sentinel' ? suffixes : []);
   const databases = ['DATABASE', ...ifSentinel(['SENTINEL_DB'])];
   const sentinelTls = ifSentinel(tlsSwitches.map((name) => `SENTINEL_${name}`));
+  const forSentinel = unlessOff(env, impliesSentinel, [...sentinelSwitches, 'SENTINEL', 'MODE']);
+  const forTls =
+    node.tls === false ? [] : unlessOff(env, impliesTls, [...tlsSwitches, 'TLS_MODE', 'SSL_MODE']);
   return [
     { suffixes: ['USER'], parse: String, inEffect: username, instead: 'REDIS_USERNAME' },
     { suffixes: databases, parse: Number, inEffect: db, instead: 'REDIS_DB' },
@@ -149,13 +157,22 @@ function unsupportedSettings(
     { suffixes: sentinelTls, parse: onOrOff, inEffect: usesTls(sentinel), instead: 'REDIS_SENTINEL_TLS' },
     { suffixes: sentinelSwitches, parse: onOrOff, inEffect: kind === 'sentinel' },
     { suffixes: ['MODE'], parse: parseMode, inEffect: kind },
+    { suffixes: forSentinel, parse: () => 'sentinel', inEffect: kind },
+    { suffixes: forTls, parse: () => true, inEffect: usesTls(node), instead: 'REDIS_TLS' },
   ];
+}
+
+/** The suffixes of the variables that match `pattern`. A file keeps them while one of `switches` turns them off. */
+function unlessOff(env: Environment, pattern: RegExp, switches: readonly string[]): string[] {
+  const off = /^(0|false|no|off|none|disabled?|standalone|single)$/i;
+  if (switches.some((suffix) => off.test(String(env[`REDIS_${suffix}`]).trim()))) return [];
+  return Object.keys(env).flatMap((name) => (pattern.test(name) ? name.slice('REDIS_'.length) : []));
 }
 
 /** The variables of other programs are named unless their value is in effect anyway. */
 function unsupportedNames(env: Environment, settings: DeploymentEnvironment, location: Location): string[] {
   const byAddress = `${locationVariable(env)} names ${location.kind === 'node' ? 'a standalone node' : 'sentinels'}`;
-  return unsupportedSettings(settings, location).flatMap(({ suffixes, parse, inEffect, instead }) => {
+  return unsupportedSettings(env, settings, location).flatMap(({ suffixes, parse, inEffect, instead }) => {
     const differs = (text: string): boolean => text !== '' && parse(text) !== inEffect;
     const names = suffixes.map((suffix) => `REDIS_${suffix}`);
     return ignored(
