@@ -303,6 +303,29 @@ describe('errors', () => {
     expect(() => createStore({ client: client as CacheClient })).toThrow(/`client` must be an ioredis/);
   });
 
+  it.each([
+    ['', undefined, 'none', 0],
+    ['', 600_000, 10, 0],
+    ['0', 600_000, 'none', 0],
+    ['120000', 600_000, 2, 0],
+    [{ ttl: 60 }, 600_000, 10, 1],
+    ['1h', 600_000, 10, 1],
+    [NaN, 600_000, 10, 1],
+    [NaN, undefined, 'none', 1],
+  ])(
+    'a TTL of %o with `ttlMs: %s` sets this expiry in minutes: %s',
+    async (ttl, ttlMs, minutes, warnings) => {
+      using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+      const keyv = autoDisconnect(createStore({ client: redis, ttlMs, ...longTimeouts }));
+      await keyv.set('a', 1, ttl as number);
+      await keyv.setMany([{ key: 'b', value: 2, ttl: ttl as number }]);
+      expect(await keyv.getMany(['a', 'b'])).toEqual([1, 2]);
+      const left = await Promise.all(['cache::a', 'cache::b'].map((key) => redis.pttl(key)));
+      expect(left.map((ms) => (ms === -1 ? 'none' : Math.ceil(ms / 60_000)))).toEqual([minutes, minutes]);
+      expect(warn).toHaveBeenCalledTimes(warnings);
+    },
+  );
+
   it.each([NaN, '60s'])('a TTL of %s is reported once, and the values are stored', async (ttl) => {
     const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
     onTestFinished(() => warn.mockRestore());
