@@ -52,8 +52,19 @@ export async function readAllConnectionOptions(
   context: Context,
   timedOut: TimedOutServers = new Map(),
 ): Promise<readonly ConnectionOptions[]> {
-  const { settings, origins } = await readSettings(command, context);
   const passwords = new PasswordReader(context);
+  const all: ConnectionOptions[] = [];
+  for (const resolved of await readSettings(command, context))
+    all.push(...(await optionsFrom(resolved, passwords, context, timedOut)));
+  return all;
+}
+
+async function optionsFrom(
+  { settings, origins }: ResolvedSettings,
+  passwords: PasswordReader,
+  context: Context,
+  timedOut: TimedOutServers,
+): Promise<ConnectionOptions[]> {
   const timeoutMs = settings.timeoutMs ?? defaultTimeoutMs;
   const unnamed = {
     sentinels: locationOf(settings),
@@ -114,31 +125,36 @@ interface ResolvedSettings {
   readonly origins: Origins;
 }
 
-async function readSettings(command: Command, context: Context): Promise<ResolvedSettings> {
+async function readSettings(command: Command, context: Context): Promise<ResolvedSettings[]> {
   const { config: configFlag, ...flags } = asUsage(() => settingsFromFlags(command));
   const { config, ...environment } = settingsFromEnvironment(context.env);
   const overrides = mergeSettings([environment, flags]);
-  const file = await settingsFromFile(configFlag ?? config, overrides);
+  const masters = await settingsFromFile(configFlag ?? config, overrides);
   const variables = { settings: environment, nameOf: (path: SettingPath) => variableOf(path, context.env) };
-  const note = (line: string): void => void context.stderr.write(`${line}\n`);
-  const explicit = [
-    dropOverridden(overrides, file, note),
-    dropOverridden(flags, variables, note),
-    { settings: flags, nameOf: (path: SettingPath) => flagOf(path, command) },
-  ];
-  const redisVariables = { ...variables, settings: settingsFromRedisVariables(context.env) };
-  const sources = [
-    dropForeignEnv(mergeSettings(explicit.map(({ settings }) => settings)), redisVariables),
-    ...explicit,
-  ];
-  const origins = new Origins(sources);
-  if (origins.of('sentinels') === variableOf('sentinels', context.env))
-    ignoredUrls(context.env).forEach(note);
-  context.translate = (message) => explainAuthCode(origins.translate(message));
-  const auth = context.env['REDISCLI_AUTH'];
-  const merged = { ...(auth && { auth }), ...mergeSettings(sources.map(({ settings }) => settings)) };
-  droppedUsername(merged, origins).forEach(note);
-  return { settings: merged, origins };
+  const notes = new Set<string>();
+  const note = (line: string): void => void notes.add(line);
+  const resolved = masters.map((file) => {
+    const explicit = [
+      dropOverridden(overrides, file, note),
+      dropOverridden(flags, variables, note),
+      { settings: flags, nameOf: (path: SettingPath) => flagOf(path, command) },
+    ];
+    const redisVariables = { ...variables, settings: settingsFromRedisVariables(context.env) };
+    const sources = [
+      dropForeignEnv(mergeSettings(explicit.map(({ settings }) => settings)), redisVariables),
+      ...explicit,
+    ];
+    const origins = new Origins(sources);
+    if (origins.of('sentinels') === variableOf('sentinels', context.env))
+      ignoredUrls(context.env).forEach(note);
+    context.translate = (message) => explainAuthCode(origins.translate(message));
+    const auth = context.env['REDISCLI_AUTH'];
+    const merged = { ...(auth && { auth }), ...mergeSettings(sources.map(({ settings }) => settings)) };
+    droppedUsername(merged, origins).forEach(note);
+    return { settings: merged, origins };
+  });
+  for (const line of notes) context.stderr.write(`${line}\n`);
+  return resolved;
 }
 
 /** A separate password replaces the username of the URL too. */

@@ -13,6 +13,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vites
 import {
   addConnectionOptions,
   type ConnectionOptions,
+  readAllConnectionOptions,
   readConnectionOptions,
 } from '../src/connection-options.ts';
 import type { Context } from '../src/context.ts';
@@ -289,6 +290,7 @@ describe('file encodings', () => {
     ['UTF-16, as PowerShell writes it', utf16],
     ['UTF-16 without a byte order mark', (text) => utf16(text).subarray(2)],
     ['big-endian UTF-16', (text) => utf16(text).swap16()],
+    ['CR line endings', (text) => text.replaceAll('\n', '\r')],
     ['CRLF line endings', (text) => text.replaceAll('\n', '\r\n')],
   ])('%s', async (_, write) => {
     const password = join(folder, 'password.txt');
@@ -456,10 +458,21 @@ sentinel known-sentinel other 10.0.1.9 26379 ${'c'.repeat(40)}
     expect((await read(['-c', path, '-n', 'mymaster'])).node.password).toBe('last');
   });
 
-  it('requires --name if it has several masters', async () => {
+  it('provides each master with its own settings, and with the same password from stdin', async () => {
+    const command = addConnectionOptions(new Command());
+    command.parse(['-c', await file('all.conf', conf), '--sentinel-password-file', '-'], { from: 'user' });
+    const { context } = aContext({ stdin: Readable.from(['piped\r']) });
+    const sentinel = { password: 'piped' };
+    expect(await readAllConnectionOptions(command, context)).toMatchObject([
+      { name: 'mymaster', sentinel, node: { password: 'pass "word!' } },
+      { name: 'other', sentinels: ['10.0.1.9:26379'], sentinel, node: { password: undefined } },
+    ]);
+  });
+
+  it('requires --name if it has several masters, and the command takes one', async () => {
     const path = await file('several.conf', conf);
     const message = '--name to be one of its masters, mymaster, other, got';
-    await expect(read(['-c', path])).rejects.toThrow(`${message} none`);
+    await expect(read(['-c', path])).rejects.toThrow('Pass --name with one of: mymaster, other');
     await expect(read(['-c', path, '-n', 'x'])).rejects.toThrow(`${message} 'x'`);
   });
 

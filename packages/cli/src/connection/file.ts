@@ -16,21 +16,22 @@ const extensions = ['.json', '.JSON', '.jsonc', '.json5', '.yaml', '.yml'];
 
 /**
  * Reads the config file at `path`, which may be a `sentinel.conf`. Without a path, reads the nearest
- * `switchmaster.json` or `switchmaster.yaml` in or above the working directory, if there is one.
+ * `switchmaster.json` or `switchmaster.yaml` in or above the working directory, if there is one. Returns a source per master.
  *
  * @param overrides The settings from flags and the environment.
  */
-export async function settingsFromFile(path: string | undefined, overrides: Settings): Promise<Source> {
+export async function settingsFromFile(path: string | undefined, overrides: Settings): Promise<Source[]> {
   const file =
     path === undefined ? await findFile() : asUsage(() => parseSetting.path(path, 'the config file'));
-  if (file === undefined) return { settings: {}, nameOf: (key) => `${fileName}: \`${key}\`` };
+  if (file === undefined) return [{ settings: {}, nameOf: (key) => `${fileName}: \`${key}\`` }];
   const text = await withIncludes(await readConfig(file), file);
   const isConf = isSentinelConf(text);
-  const settings = isConf
+  const masters = isConf
     ? settingsFromSentinelConf(text, file, overrides)
-    : asUsage(() => checkSettings(parse(text, file), file));
-  expectDecoded(JSON.stringify(settings), file);
-  return { settings, nameOf: (key) => `${file}: \`${isConf ? directiveOf(key) : key}\`` };
+    : [asUsage(() => checkSettings(parse(text, file), file))];
+  expectDecoded(JSON.stringify(masters), file);
+  const nameOf: Source['nameOf'] = (key) => `${file}: \`${isConf ? directiveOf(key) : key}\``;
+  return masters.map((settings) => ({ settings, nameOf }));
 }
 
 async function findFile(): Promise<string | undefined> {

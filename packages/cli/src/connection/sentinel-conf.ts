@@ -35,18 +35,21 @@ export function isSentinelConf(text: string): boolean {
 }
 
 /**
- * Reads the sentinel addresses and the credentials for nodes and sentinels from a `sentinel.conf`.
+ * Reads the sentinel addresses and the credentials for nodes and sentinels from a `sentinel.conf`, for each master.
  *
  * @param overrides The settings from flags and the environment. If they contain a master name, it selects one of the
  * masters in the file.
  */
-export function settingsFromSentinelConf(text: string, file: string, overrides: Settings): Settings {
+export function settingsFromSentinelConf(text: string, file: string, overrides: Settings): Settings[] {
   const lines = text.split(/\r\n?|\n/).map(splitArgs);
   const names = lines.filter((line) => isSentinelDirective(line, 'monitor')).flatMap((line) => line[2] ?? []);
   const wanted = overrides.name ?? masterNameInUrl(overrides.url);
   const hasOtherSentinels = overrides.url !== undefined || overrides.sentinels !== undefined;
-  if (hasOtherSentinels && wanted !== undefined && !names.includes(wanted)) return {};
-  const name = selectName(names, file, wanted);
+  if (hasOtherSentinels && wanted !== undefined && !names.includes(wanted)) return [{}];
+  return selectNames(names, file, wanted).map((name) => settingsOf(name, lines, file));
+}
+
+function settingsOf(name: string, lines: readonly Directive[], file: string): Settings {
   const argsOf = (directive: string): Directive[] => {
     return lines
       .filter((line) => isSentinelDirective(line, directive) && line[2] === name)
@@ -76,10 +79,9 @@ export function settingsFromSentinelConf(text: string, file: string, overrides: 
   };
 }
 
-function selectName(names: readonly string[], file: string, wanted: string | undefined): string {
-  const [only] = names;
-  if (wanted !== undefined && names.includes(wanted)) return wanted;
-  if (wanted === undefined && only !== undefined && names.length === 1) return only;
+function selectNames(names: readonly string[], file: string, wanted: string | undefined): string[] {
+  if (wanted !== undefined && names.includes(wanted)) return [wanted];
+  if (wanted === undefined && names.length > 0) return [...new Set(names)].toSorted();
   const got = wanted === undefined ? 'none' : `'${wanted}'`;
   throw new UsageError(`${file}: expected --name to be one of its masters, ${names.join(', ')}, got ${got}`);
 }
