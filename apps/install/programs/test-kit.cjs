@@ -8,7 +8,7 @@ test('the test kit starts a cluster, and fails it over', async () => {
   try {
     const before = await cluster.master();
     await cluster.failover();
-    const after = await cluster.master();
+    const after = await cluster.masterAfter(before);
     expect(after.port).not.toBe(before.port);
     expect(await after.command('SET', 'key', 'value')).toBe('OK');
   } finally {
