@@ -175,9 +175,9 @@ async function check(cell: Cell, servers: Awaited<ReturnType<typeof startServers
     if (cell.moment === 'while in use') await apply(faulty);
     if (cell.moment === 'after a failover') sentinel.switchMaster(addressOf(next));
     await writeUntil(() => expect(ofCause(), `the cause among ${JSON.stringify(ofNode())}`).not.toEqual([]));
-    // Only a node that has never been reached may have a wrong address.
-    const wrongAdvice =
-      cell.fault === 'down' && cell.moment !== 'while in use' ? /\.tls/ : /mapAddress|\.tls/;
+    // Only a node that has never replied may have a wrong address.
+    const hasReplied = cell.moment === 'while in use' || cell.fault === 'full' || cell.fault === 'loading';
+    const wrongAdvice = hasReplied ? /mapAddress|\.tls/ : /\.tls/;
     expect(
       ofCause().filter((text) => wrongAdvice.test(text)),
       'wrong advice',
