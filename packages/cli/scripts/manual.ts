@@ -45,7 +45,7 @@ Paths are relative to the file. Comments and trailing commas are allowed.
 \`\`\`
 
 Passwords and address mappings are ignored if a flag or variable with higher precedence points to other sentinels. \`--config\`
-also accepts a \`sentinel.conf\`, and reads the sentinels and passwords from it.
+also accepts a \`sentinel.conf\`, and reads the sentinels and passwords of each master from it.
 
 \`url\` can replace \`name\` and \`sentinels\`. \`sentinel\` and \`node\` accept \`tls\` (true or false), `;
 
