@@ -501,12 +501,21 @@ describe('a call that its library leaves pending', () => {
 
   it.each([
     ['lost', ({ fakes }: Fixture) => fakes.master.close()],
+    ['no longer monitored', ({ resolver }: Fixture) => resolver.close()],
     ['replaced', (fixture: Fixture) => hold(fixture).then(() => promote(fixture))],
   ])('is in doubt if its master is %s after the factory has closed', async (_, fail) => {
     await using fixture = await createFixture();
     const { outcome } = await startCall(fixture);
     await fixture.clients.close();
     await fail(fixture);
+    expect(await outcome).toBe('IN_DOUBT');
+  });
+
+  it('is in doubt once the resolver has closed too, and no longer delays close()', async () => {
+    await using fixture = await createFixture({ close: never, masterTimeoutMs: 300 });
+    await fixture.clients.get();
+    const { outcome } = await startCall(fixture, { blocking: true });
+    await Promise.all([fixture.clients.close(), fixture.resolver.close()]);
     expect(await outcome).toBe('IN_DOUBT');
   });
 
