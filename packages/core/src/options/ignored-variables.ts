@@ -15,10 +15,13 @@ import {
 const tlsTexts = ['ca', 'cert', 'key', 'servername'] as const;
 const tlsSwitches = ['TLS_ENABLED', 'ENABLE_TLS', 'USE_TLS', 'SSL', 'USE_SSL'];
 const sentinelSwitches = ['SENTINEL_ENABLED', 'ENABLE_SENTINEL', 'USE_SENTINEL'];
+const anyTlsSwitch = /^REDIS_((USE|ENABLE)_)?(TLS|SSL)(_ENABLED?|_MODE)?$/;
+const anySentinelSwitch = /^REDIS_(MODE|((USE|ENABLE)_)?SENTINELS?(_ENABLED?|_MODE)?)$/;
 /** Not a prefix, because Kubernetes sets `REDIS_SENTINEL_SERVICE_HOST` and others for a Service named redis-sentinel. */
 const impliesSentinel =
-  /^REDIS_SENTINEL(_(ENDPOINTS?|ADDR(S|ESS|ESSES)?|UR[IL]S?|SERVERS|SERVICE(_NAME)?))?$/;
-const impliesTls = /^REDIS_(TLS|SSL)_(MODE|(CA|CA_CERTS?|CERT|KEY)(_FILE|_PATH)?)$/;
+  /^REDIS_SENTINEL(_(ENABLE|MODE|ENDPOINTS?|ADDR(S|ESS|ESSES)?|UR[IL]S?|SERVERS|SERVICE(_NAME)?))?$/;
+const impliesTls =
+  /^REDIS_(SSL_ENABLED|ENABLE_SSL|(TLS|SSL)_(ENABLE|MODE|(CA|CA_CERTS?|CERT|KEY)(_FILE|_PATH)?))$/;
 
 /**
  * Messages about the variables that are set but not applied, other than by a documented precedence. They are warnings
@@ -147,9 +150,8 @@ function unsupportedSettings(
   const ifSentinel = (suffixes: string[]): string[] => (kind === 'sentinel' ? suffixes : []);
   const databases = ['DATABASE', ...ifSentinel(['SENTINEL_DB'])];
   const sentinelTls = ifSentinel(tlsSwitches.map((name) => `SENTINEL_${name}`));
-  const forSentinel = unlessOff(env, impliesSentinel, [...sentinelSwitches, 'SENTINEL', 'MODE']);
-  const forTls =
-    node.tls === false ? [] : unlessOff(env, impliesTls, [...tlsSwitches, 'TLS_MODE', 'SSL_MODE']);
+  const forSentinel = unlessOff(env, impliesSentinel, anySentinelSwitch);
+  const forTls = node.tls === false ? [] : unlessOff(env, impliesTls, anyTlsSwitch);
   return [
     { suffixes: ['USER'], parse: String, inEffect: username, instead: 'REDIS_USERNAME' },
     { suffixes: databases, parse: Number, inEffect: db, instead: 'REDIS_DB' },
@@ -163,9 +165,9 @@ function unsupportedSettings(
 }
 
 /** The suffixes of the variables that match `pattern`. A file keeps them while one of `switches` turns them off. */
-function unlessOff(env: Environment, pattern: RegExp, switches: readonly string[]): string[] {
+function unlessOff(env: Environment, pattern: RegExp, switches: RegExp): string[] {
   const off = /^(0|false|no|off|none|disabled?|standalone|single)$/i;
-  if (switches.some((suffix) => off.test(String(env[`REDIS_${suffix}`]).trim()))) return [];
+  if (Object.keys(env).some((name) => switches.test(name) && off.test(String(env[name]).trim()))) return [];
   return Object.keys(env).flatMap((name) => (pattern.test(name) ? name.slice('REDIS_'.length) : []));
 }
 
