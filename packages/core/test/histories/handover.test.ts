@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import type { NodeAddress } from '../../src/address.ts';
 import { isUnannounced } from '../../src/topology/holds/handover.ts';
+import { diagnose } from '../../src/topology/reporting/diagnosis.ts';
+import { dialTarget } from '../../src/topology/reporting/dial-target.ts';
 import type { Settings } from '../../src/topology/state/topology.ts';
 import {
   A,
@@ -10,6 +12,7 @@ import {
   isDown,
   isMaster,
   isReplicaOf,
+  lists,
   reports,
   runHistory,
   settled,
@@ -32,6 +35,16 @@ cases('after a handover that the sentinels have not announced, traffic', [
     title: 'flows while the former master replicates',
     history: [...handedOver, [60_000, tick]],
     actions: moved,
+  },
+  {
+    title: 'flows if the former master knows the new one by another name',
+    history: [...handedOver, [500, lists(B, A), isReplicaOf(A, { ...B, host: 'redis-1' })], [9000, tick]],
+    actions: moved,
+  },
+  {
+    title: 'is held if the former master replicates from a third node',
+    history: [...handedOver, [500, lists(B), isReplicaOf(A, C)], [9000, tick]],
+    actions: held,
   },
   {
     title: 'is held from the stop of the former master until the failover',
@@ -80,4 +93,13 @@ test.each<[string, boolean, ObservationAt[], Partial<Settings>]>([
 ])('if %s, a replica confirms each write: %s', (_, expected, observations, settings) => {
   const { end } = runHistory([...handedOver, [200, ...observations]], settings);
   expect(isUnannounced(end, 200)).toBe(expected);
+});
+
+test.each([
+  ['has stopped', isDown(A)],
+  ['synchronizes', losesLink],
+])('while the former master %s, connections wait, and the diagnosis names the fix', (_, observation) => {
+  const { end } = runHistory([...handedOver, [500, observation]]);
+  expect(dialTarget(end, 500)).toBeUndefined();
+  expect(diagnose('mymaster', end).message).toMatch(/handed over to 10\.0\.0\.2:6379 .*SENTINEL MONITOR/);
 });

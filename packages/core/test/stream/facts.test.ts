@@ -1,8 +1,9 @@
 import { EventEmitter } from 'node:events';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import * as clock from '../../src/clock.ts';
 import { confirmUntilBrand, unannouncedBrand } from '../../src/cross-copy.ts';
 import type { Resolver } from '../../src/index.ts';
-import { factsOf } from '../../src/stream/facts.ts';
+import { factsOf, remainingPublishDelayMs } from '../../src/stream/facts.ts';
 import { toEvent } from '../../src/topology/reporting/events.ts';
 import { A, B } from '../histories/history.ts';
 
@@ -33,3 +34,24 @@ test.each([
   const facts = factsOf(Object.assign(new EventEmitter(), methods) as unknown as Resolver);
   expect([facts.confirmUntil(), facts.isHandover()]).toEqual(expected);
 });
+
+test.each([
+  ['demotion', 5000, 250],
+  ['demotion', 1000, 0],
+  ['announcement', 5000, 0],
+] as const)(
+  '5 s after a move for a %s, a hold of %i ms ends, and messages wait %i ms',
+  (reason, heldMs, delayMs) => {
+    const now = vi.spyOn(clock, 'now').mockReturnValue(0);
+    onTestFinished(() => now.mockRestore());
+    const emitter = new EventEmitter();
+    const resolver = emitter as unknown as Resolver;
+    factsOf(resolver);
+    emitter.emit('switch', { from: A, to: B, reason, phases: {} });
+
+    now.mockReturnValue(5000);
+    emitter.emit('release', { heldMs });
+
+    expect(remainingPublishDelayMs(resolver)).toBe(delayMs);
+  },
+);

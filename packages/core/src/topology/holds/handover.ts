@@ -1,4 +1,5 @@
 import { addressKey, sameAddress } from '../../address.ts';
+import { fitnessOf } from '../replicas/replica-fitness.ts';
 import type { ReportedMaster } from '../state/consensus.ts';
 import { announced, areHoldsEnabled, isMaster } from '../state/selectors.ts';
 import type { Topology } from '../state/topology.ts';
@@ -19,8 +20,9 @@ export function isHandedOver(topology: Topology, { address, configEpoch }: Repor
 export function isOwnReplica(topology: Topology, named: ReportedMaster): boolean {
   if (named.configEpoch > topology.configEpoch) return false;
   const role = topology.roles.get(addressKey(named.address));
-  if (role?.kind !== 'replica' || role.of === undefined || !isMaster(topology, role.of)) return false;
-  return role.linkUp || !isHandedOver(topology, named);
+  if (role?.kind !== 'replica' || role.of === undefined) return false;
+  if (isHandedOver(topology, named)) return fitnessOf(topology, named.address, role) === 'fit';
+  return isMaster(topology, role.of);
 }
 
 /** Whether the sentinels still name the former master, which replicates from ours. */
@@ -28,4 +30,10 @@ export function isUnannounced(topology: Topology, now: number): boolean {
   if (topology.abandoned === undefined || topology.settings.standalone) return false;
   const named = announced(topology, now);
   return named !== undefined && isHandedOver(topology, named) && isOwnReplica(topology, named);
+}
+
+/** Whether traffic is held because the former master does not replicate from ours. */
+export function isHeldForHandover(topology: Topology): boolean {
+  const named = topology.hold?.kind === 'replaced' ? announced(topology, topology.decidedAt) : undefined;
+  return named?.configEpoch === topology.configEpoch && isHandedOver(topology, named);
 }

@@ -10,6 +10,7 @@ import { reachedServerErrors } from '../../wire/reached.ts';
 import { isPending, reportedMasters } from '../state/consensus.ts';
 import { fewReplicasMs } from '../holds/expected-replicas.ts';
 import { isReplicaOverdue } from '../holds/few-replicas.ts';
+import { isHeldForHandover } from '../holds/handover.ts';
 import { candidateTimeoutMs, isKnownOnlyToLeader } from '../state/selectors.ts';
 import type { HoldKind, Topology } from '../state/topology.ts';
 
@@ -129,7 +130,7 @@ function diagnoseNode(name: string, topology: Topology, address: NodeAddress): S
   const master = describeMaster(name, address);
   if (role?.kind === 'unreachable') return withHold(topology, explain(name, topology, address, role.error));
   if (role?.kind === 'replica')
-    return new SwitchmasterError('ROLE_MISMATCH', `${master}, but it is a replica.`);
+    return withHold(topology, new SwitchmasterError('ROLE_MISMATCH', `${master}, but it is a replica.`));
   const [best] = reportedMasters(topology.sentinels);
   const kind = topology.hold?.kind ?? (best && isKnownOnlyToLeader(topology, best) ? 'promoted' : undefined);
   const state = kind
@@ -144,13 +145,15 @@ function diagnoseNode(name: string, topology: Topology, address: NodeAddress): S
 /** Adds what the hold waits for, since the end of the other error would not end it. */
 function withHold(topology: Topology, error: SwitchmasterError): SwitchmasterError {
   const { hold } = topology;
-  if (hold === undefined || configErrorCodes.has(error.code)) return error;
+  if (hold === undefined || (configErrorCodes.has(error.code) && !isHeldForHandover(topology))) return error;
   const message = `${toSentence(error.message)} Traffic is held because ${explainHold(topology, hold.kind)}.`;
   return new SwitchmasterError(error.code, message, { cause: error.cause });
 }
 
 function explainHold(topology: Topology, kind: HoldKind): string {
   const { failover, provisional, master, roles, sentinels, holdCauses } = topology;
+  if (master && isHeldForHandover(topology))
+    return `that node has handed over to ${formatAddress(master)} without the sentinels, and does not replicate from it. Wait for its synchronization or for a failover, or run \`SENTINEL REMOVE\` on all sentinels, and then \`SENTINEL MONITOR\` with the new master`;
   const [promotion, candidate] = kind === 'overdue' ? [provisional, master] : [failover, failover?.candidate];
   const leader = promotion?.leaderLost === false && sentinels.get(promotion.leader);
   const isDown = candidate && roles.get(addressKey(candidate))?.kind === 'unreachable';

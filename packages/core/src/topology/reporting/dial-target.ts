@@ -2,6 +2,7 @@ import type { NodeAddress } from '../../address.ts';
 import type { SwitchmasterError } from '../../errors.ts';
 import { isPending, reportedMasters } from '../state/consensus.ts';
 import { diagnose } from './diagnosis.ts';
+import { isHeldForHandover } from '../holds/handover.ts';
 import { mayDiscover } from '../master/discovery.ts';
 import { announced } from '../state/selectors.ts';
 import type { Topology } from '../state/topology.ts';
@@ -12,6 +13,8 @@ import type { Topology } from '../state/topology.ts';
  * during which connection attempts should fail with the new master's error.
  */
 export function dialTarget(topology: Topology, now: number): NodeAddress | undefined {
+  // Failed attempts would make clients back off, and return long after the hold has ended.
+  if (isHeldForHandover(topology)) return undefined;
   if (topology.hold) return topology.hold.kind === 'replaced' ? announced(topology, now)?.address : undefined;
   if (topology.master === undefined && !mayDiscover(topology, now)) return standaloneNode(topology);
   // Reports from before the move may still name the old master.
