@@ -1,7 +1,7 @@
 import type { NodeAddress } from '../../address.ts';
 import { parseInfo, toAddress, toNumber } from '../../wire/resp/fields.ts';
 import { asArray, asMap, type Reply } from '../../wire/resp/reply.ts';
-import type { Replication } from './replication.ts';
+import { missingAddress, type Replication } from './replication.ts';
 import { maxRows } from './sentinel-messages.ts';
 
 /** The server process at the other end of a connection. */
@@ -81,8 +81,7 @@ function addressInRow(row: Reply): NodeAddress | undefined {
 
 function replicaInRow(row: Reply): OnlineReplica | undefined {
   const offset = Array.isArray(row) ? toNumber(row[2]) : 0;
-  // `WAIT` also counts a replica with port 0, but `redis-cli --replica` never acknowledges an offset.
-  const address = addressInRow(row) ?? (offset > 0 ? { host: '', port: 0 } : undefined);
+  const address = addressInRow(row) ?? missingAddress(offset);
   return address && { ...address, offset };
 }
 

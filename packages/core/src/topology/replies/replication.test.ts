@@ -39,11 +39,14 @@ it.each([
     [
       'slave1:ip=redis-2,port=6380,state=online,offset=9,lag=12',
       'slave2:ip=::1,port=6381,lag=2,type=replica',
+      'slave3:ip=::1,port=0,state=online,offset=9,lag=2',
+      'slave4:ip=::1,port=0,state=online,offset=0,lag=2',
     ],
     {
       silent: [
         { host: 'redis-2', port: 6380 },
         { host: '::1', port: 6381 },
+        { host: '', port: 0 },
       ],
       wantsReplicas: false,
     },
