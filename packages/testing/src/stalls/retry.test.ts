@@ -73,3 +73,9 @@ test.each([
   await expect(retryOnStall(run, { during: 'failover', stallMs: 1, tries: 2 })).rejects.toThrow('rejected');
   expect(attempts).toBe(expected);
 });
+
+test('works where setInterval() returns a number, as in jsdom', async () => {
+  vi.stubGlobal('setInterval', () => 0);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(await retryOnStall(flakyTest(0).run)).toBe(1);
+});

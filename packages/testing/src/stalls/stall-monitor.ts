@@ -19,10 +19,12 @@ export class StallMonitor {
   readonly #stalls: Period[] = [];
   /** By the message that identifies a failover on the tracing channel. */
   readonly #failovers = new Map<unknown, Period>();
-  readonly #timer = setInterval(() => this.#sample(), intervalMs).unref();
+  readonly #timer = setInterval(() => this.#sample(), intervalMs);
   #last = performance.now();
 
   constructor(during: 'test' | 'failover' = 'test') {
+    // In jsdom, a timer is a number.
+    if (typeof this.#timer === 'object') this.#timer.unref();
     this.#during = during;
     if (during === 'test') return;
     subscribe(failoverStart, this.#onStart);
