@@ -54,6 +54,11 @@ const history = (fields: Partial<PlannedHistory>): Omit<PlannedHistory, 'seed'> 
   ...fields,
 });
 
+/** The replies to writes that B lacks are read more than `hold.timeoutMs` after the first event. */
+export const longStall: Finding = history({
+  failovers: [failover({ lagsMs: laggingB, stalls: [stall('+selected-slave', 'callback', { ms: 2500 })] })],
+});
+
 export const findings = (seed: number): Readonly<Record<string, Finding>> => ({
   'a former master is not counted': history({
     options: { refreshIntervalMs: 30_000 },

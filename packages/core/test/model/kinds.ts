@@ -4,7 +4,12 @@ import { evictionHistories, evictionScript } from './scenarios/eviction.ts';
 import { fuzzHistories, runFuzzHistory } from './scenarios/fuzz.ts';
 import { guardHistories, runGuardHistory } from './guard/history.ts';
 import { histories, sentinelScript } from './scenarios/sentinel.ts';
-import { interruptedHistories, partitionHistories, interruptedScript } from './scenarios/interrupted.ts';
+import {
+  handoverHistories,
+  interruptedHistories,
+  partitionHistories,
+  interruptedScript,
+} from './scenarios/interrupted.ts';
 import type { Invariant } from './checkers/invariants.ts';
 import { plannedHistories, plannedScript } from './scenarios/planned.ts';
 import { Simulation, type BaseHistory, type Outcome, type RunOptions, type Script } from './simulation.ts';
@@ -47,6 +52,7 @@ export type Kind =
   | 'eviction'
   | 'interrupted'
   | 'partition'
+  | 'handover'
   | 'fuzz'
   | 'guard';
 
@@ -72,12 +78,13 @@ function simulate<T extends BaseHistory>(
 
 /** See `README.md`. */
 export const kinds: Readonly<Record<Kind, Definition>> = {
-  planned: simulate(55, plannedHistories, realTimings, plannedScript),
+  planned: simulate(53, plannedHistories, realTimings, plannedScript),
   sentinel: simulate(5, histories, shortTimings, sentinelScript),
   start: simulate(8, startHistories, shortTimings, startScript),
   eviction: simulate(2, evictionHistories, shortTimings, evictionScript),
   interrupted: simulate(7, interruptedHistories, outageTimings, interruptedScript),
   partition: simulate(3, partitionHistories, outageTimings, interruptedScript),
+  handover: simulate(2, handoverHistories, outageTimings, interruptedScript),
   fuzz: define(20, fuzzHistories, runFuzzHistory),
   guard: define(0, guardHistories, (history, { withTrace }) =>
     runGuardHistory(history, undefined, withTrace),

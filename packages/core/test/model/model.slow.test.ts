@@ -19,6 +19,7 @@ describe('the model', { timeout: 240_000 }, () => {
     ['eviction', 10],
     ['interrupted', 30],
     ['partition', 10],
+    ['handover', 10],
   ] as const)('finds no violation: %s', async (kind, runs) => {
     const { failure } = await search(kind, { runs: isFullRun ? 3 * runs : runs, seed: 20 });
     expect(failure?.trace.join('\n')).toBeUndefined();
@@ -47,6 +48,8 @@ describe('the model', { timeout: 240_000 }, () => {
         fixed,
       });
       expect(failure?.violation?.message).toContain(`${breaks}: `);
+      const control = await kinds[kind].run(failure?.history, { subject: realSubject, withTrace: false });
+      expect(control.violation).toBeUndefined();
     },
   );
 

@@ -1,9 +1,11 @@
 import { sameAddress, type NodeAddress } from '../../src/address.ts';
+import type { Report } from '../../src/topology/replies/sentinel-messages.ts';
 import { reportingSentinels } from '../../src/topology/state/consensus.ts';
 import type { Follower } from '../../src/topology/state/follower.ts';
 import type { Change, Observation, Topology } from '../../src/topology/state/topology.ts';
 import { realSubject, type Subject } from './client/load-core.ts';
 import type { Invariant } from './checkers/invariants.ts';
+import { longStall } from './findings.ts';
 import type { Kind } from './kinds.ts';
 
 /** A deliberately broken version of the code under test, and the invariant that it violates. */
@@ -43,6 +45,11 @@ const rewritingObservations = (
   rewrite: (observation: Observation, before: Topology) => Observation,
 ): Subject => withStep((before, observation, now) => step(before, rewrite(observation, before), now));
 
+const rewritingReports = (rewrite: (report: Report, before: Topology) => Partial<Report>): Subject =>
+  rewritingObservations((one, before) =>
+    one.type === 'report' ? { ...one, report: { ...one.report, ...rewrite(one.report, before) } } : one,
+  );
+
 /** Pretends that this node has just reported the role `master`. */
 const assumingMaster = (candidateIn: (observation: Observation) => NodeAddress | undefined): Subject =>
   withStep((before, observation, now) => {
@@ -68,6 +75,8 @@ class IgnoresUnfollow extends Followers {
     return () => {};
   }
 }
+
+const hungCandidate = { cause: 'planned', target: 'candidate', fault: 'freeze', faultAtMs: 0, faultMs: 3800 };
 
 export const mutants: readonly Mutant[] = [
   {
@@ -198,11 +207,7 @@ export const mutants: readonly Mutant[] = [
     what: 'discovery forgets a failover in progress',
     breaks: 'no write after the promotion',
     kind: 'start',
-    subject: rewritingObservations((observation, { master }) =>
-      master === undefined && observation.type === 'report'
-        ? { ...observation, report: { ...observation.report, leading: false, failover: undefined } }
-        : observation,
-    ),
+    subject: rewritingReports((_, { master }) => (master ? {} : { leading: false, failover: undefined })),
   },
   {
     what: 'a promoted replica goes unnoticed while its leader is unreachable',
@@ -286,6 +291,31 @@ export const mutants: readonly Mutant[] = [
     subject: concluding('has-run'),
   },
   {
+    what: 'every reply of the old master is delivered after a stall that outlasts the hold',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: longStall,
+    subject: concluding('has-run'),
+  },
+  {
+    what: 'traffic moves early to a candidate that a sentinel will demote again',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    subject: rewritingReports(() => ({ undemoted: [] })),
+  },
+  {
+    what: 'a handover is followed without a hold or a confirmation',
+    breaks: 'no write is lost',
+    kind: 'handover',
+    subject: { ...realSubject, isHandedOver: () => false },
+  },
+  {
+    what: 'no replica confirms the writes after a handover',
+    breaks: 'no write is lost',
+    kind: 'handover',
+    subject: { ...realSubject, isUnannounced: () => false },
+  },
+  {
     what: 'every write that waits for a move is resent',
     breaks: 'a write runs once',
     kind: 'planned',
@@ -311,10 +341,16 @@ export const mutants: readonly Mutant[] = [
     breaks: 'no write is lost',
     kind: 'interrupted',
     fixed: { cause: 'planned', target: 'leader', fault: 'isolate', faultAtMs: 200 },
-    subject: rewritingObservations((observation) => {
-      if (observation.type !== 'report') return observation;
-      const replicas = observation.report.replicas.filter(({ isExcluded }) => !isExcluded);
-      return { ...observation, report: { ...observation.report, replicas } };
+    subject: rewritingReports(({ replicas }) => ({ replicas: replicas.filter((one) => !one.isExcluded) })),
+  },
+  {
+    what: 'a candidate that is down is not counted, although its leader still waits for it',
+    breaks: 'no write is lost',
+    kind: 'interrupted',
+    fixed: { ...hungCandidate, options: { hold: { timeoutMs: 3300 } } },
+    subject: withStep((before, observation, now) => {
+      const [after, changes] = step(before, observation, now);
+      return [after.failover && !after.hold ? { ...after, promotableReplicas: 1 } : after, changes];
     }),
   },
   {

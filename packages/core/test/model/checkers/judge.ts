@@ -46,6 +46,8 @@ export function judge(
       checkRuns(simulation, write, own, count, master);
     }
     const isDurable = setup.client === 'durable';
+    // The manual promises nothing about these writes.
+    if (!isDurable && simulation.history.options.hold === false) continue;
     if (losses.length > 0) remarks.add(`lost a write of a client ${isDurable ? 'with' : 'without'} durable`);
     const remaining = losses.filter((loss) => {
       const exception = (isDurable ? durableExceptions : exceptions).find(({ allows }) => allows(loss));
@@ -91,7 +93,7 @@ function selectionOf({ world, history }: Simulation, { node, at }: Run): Promoti
 function checkEarlyMove(losses: readonly Loss[]): void {
   const [{ simulation, write, run, undone }] = losses as [Loss];
   const { checker, history } = simulation;
-  if (!undone || write.writer.setup.client === 'durable')
+  if (!undone || !hasFailed(simulation, undone) || write.writer.setup.client === 'durable')
     return checker.fail('no write is lost', describe(write, [run]));
   // The last write may stand for more time than was left.
   const lostMs = losses.slice(0, -1).reduce((sum, loss) => sum + loss.write.forMs, 0);
@@ -99,6 +101,20 @@ function checkEarlyMove(losses: readonly Loss[]): void {
   const { startedAt = 0, selectedAt = 0 } = undone.failover ?? {};
   if (history.options.switchOn === 'announcement' || lostMs > earlyMoveMs + selectedAt - startedAt)
     checker.fail('traffic survives', `${lostMs.toFixed(0)} ms are lost after ${describe(write, [run])}`);
+}
+
+/** Whether a sentinel or the candidate had a fault, or a second failover ran, before all sentinels knew of the promotion. */
+function hasFailed({ world }: Simulation, { node, failover }: Promotion): boolean {
+  if (!failover) return false;
+  const { leader, startedAt, announcedAt } = failover;
+  const until = announcedAt + world.timings.helloMs;
+  const others = world.failovers.filter((one) => one !== failover && one.master === failover.master);
+  if (others.some((one) => one.startedAt < until && one.announcedAt > startedAt)) return true;
+  const has = (name: string, kind: string): boolean =>
+    world.network.faults.has(leader.name, name, startedAt, until, kind);
+  return [node, ...world.sentinels].some(({ name }) =>
+    ['server', 'network', 'moment'].some((kind) => has(name, kind)),
+  );
 }
 
 /** Whether a node or a leader had a fault near the write, or the sentinels were divided. Other sentinels do not matter. */
@@ -176,11 +192,14 @@ function isUnavailable({ world }: Simulation, { reply = '', calledAt, repliedAt 
 function mayBeInDoubt({ world, process, history }: Simulation, write: Write, [run]: readonly Run[]): boolean {
   const { client: kind } = write.writer.setup;
   if (kind === 'durable' || history.options.hold === false) return true;
-  // The process has missed a whole failover, so the offsets of the master say nothing about the write.
+  // The process has missed a whole failover, so the offsets of the master say nothing until a new write succeeds.
   const [first, second] = world.promotions.map(({ at }) =>
     process.stops.find(({ from, to }) => from < at && to > at),
   );
-  if (second) return true;
+  if (second && (write.repliedAt ?? 0) > second.from) {
+    const success = write.writer.writes.find((one) => one.calledAt > second.to && one.reply?.startsWith(':'));
+    if (write.calledAt < (success?.repliedAt ?? Infinity)) return true;
+  }
   // The write was sent before the events were read, and the move closed the connection before the old master read it.
   const precedesEvents =
     first && write.calledAt >= first.from && write.calledAt < endOfStall(process.stops, first.to) + pollMs;

@@ -1,6 +1,7 @@
 import { outcomesOf } from '../../../src/engine/recovery/plan.ts';
 import { Followers } from '../../../src/resolver/followers.ts';
 import { nextDeadline, step } from '../../../src/topology/decisions.ts';
+import { isHandedOver, isUnannounced } from '../../../src/topology/holds/handover.ts';
 import { safeUntil } from '../../../src/topology/holds/safe-until.ts';
 import { admit } from '../../../src/topology/identity/membership.ts';
 import { isForeignNode } from '../../../src/topology/identity/node-identity.ts';
@@ -22,6 +23,18 @@ export const subject: {
   safeUntil: typeof safeUntil;
   admit: typeof admit;
   isForeignNode: typeof isForeignNode;
+  isHandedOver: typeof isHandedOver;
+  isUnannounced: typeof isUnannounced;
   outcomesOf: typeof outcomesOf;
   Followers: typeof Followers;
-} = { step, nextDeadline, safeUntil, admit, isForeignNode, outcomesOf, Followers };
+} = {
+  step,
+  nextDeadline,
+  safeUntil,
+  admit,
+  isForeignNode,
+  isHandedOver,
+  isUnannounced,
+  outcomesOf,
+  Followers,
+};

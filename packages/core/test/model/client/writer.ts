@@ -18,6 +18,8 @@ export interface Write {
   readonly forMs: number;
   reply?: string;
   repliedAt?: number;
+  /** Whether any replica had it by then. */
+  wasReplicated?: boolean;
 }
 
 const sparseEveryMs = 400;
@@ -81,6 +83,7 @@ export class Writer {
     this.#pending++;
     write.reply = (await this.#client?.append(write.tag)) ?? '';
     write.repliedAt = clock.now;
+    write.wasReplicated = this.#world.replicated.has(write.tag);
     this.#pending--;
     trace?.log(
       this.setup.client,

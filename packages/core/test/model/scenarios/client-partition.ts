@@ -1,4 +1,4 @@
-import type { Failover } from '../servers/failover.ts';
+import type { Roles } from '../servers/failover.ts';
 import { client } from '../base/network.ts';
 import type { Server } from '../servers/server.ts';
 
@@ -15,7 +15,7 @@ const maxLeadMs = 600;
  * Cuts the client off, either from all servers, or from the candidate and later from the sentinels. The partition ends for
  * one server at a time. Returns its duration.
  */
-export function partitionClient({ leader: { world }, master, candidate }: Failover, extraMs: number): number {
+export function partitionClient({ leader: { world }, master, candidate }: Roles, extraMs: number): number {
   const { clock, network, random, nodes, sentinels } = world;
   const endMs = noticedMs + extraMs;
   const cut = ({ name }: Server): void => {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { faultyHistory, between } from './arbitraries.ts';
 import { partitionClient } from './client-partition.ts';
 import type { Deployment } from '../servers/deployment.ts';
-import type { Failover } from '../servers/failover.ts';
+import type { Roles } from '../servers/failover.ts';
 import { client } from '../base/network.ts';
 import type { BaseHistory, Script, Simulation } from '../simulation.ts';
 
@@ -12,7 +12,7 @@ const faults = ['crash', 'freeze', 'isolate', 'cut from the candidate', 'cut fro
 
 /** A failover, and one further fault during it. */
 export interface InterruptedHistory extends BaseHistory {
-  readonly cause: (typeof causes)[number];
+  readonly cause: (typeof causes)[number] | 'handover';
   /** How long the master is down, unless the failover is planned. */
   readonly outageMs: number;
   readonly target: (typeof targets)[number] | 'client';
@@ -29,7 +29,8 @@ const causeAtMs = 400;
 export const interruptedHistories: fc.Arbitrary<InterruptedHistory> = fc.record({
   ...faultyHistory(),
   cause: fc.constantFrom(...causes),
-  outageMs: fc.oneof(between(1000, 3000), between(3000, 8000)),
+  // The longest outlast the timeout of a durable write.
+  outageMs: fc.oneof(between(1000, 3000), between(3000, 8000), between(10_000, 12_000)),
   target: fc.constantFrom(...targets),
   fault: fc.constantFrom(...faults),
   faultAtMs: fc.oneof(between(0, 300), between(0, 1500)),
@@ -43,12 +44,20 @@ export const partitionHistories: fc.Arbitrary<InterruptedHistory> = interruptedH
   target: 'client',
 }));
 
+export const handoverHistories: fc.Arbitrary<InterruptedHistory> = interruptedHistories.map((history) => ({
+  ...history,
+  cause: 'handover',
+  target: 'master',
+  faultMs: history.outageMs,
+  startMs: -causeAtMs,
+}));
+
 export function* interruptedScript(simulation: Simulation, history: InterruptedHistory): Script {
   const { world } = simulation;
   const { clock } = world;
   let failovers = 0;
   let faultsEndAt = causeAtMs + (history.cause === 'planned' ? 0 : history.outageMs + world.timings.pingMs);
-  const chosen = (failover: Failover): void => {
+  const chosen = (failover: Roles): void => {
     if (++failovers > 1) return;
     const { target } = history;
     if (target === 'client') {
@@ -59,7 +68,11 @@ export function* interruptedScript(simulation: Simulation, history: InterruptedH
     faultsEndAt = Math.max(faultsEndAt, clock.now + history.faultAtMs + history.faultMs);
   };
   world.observer = { chosen, promoted: () => {} };
-  const cause = (): void => causeFailover(world, history);
+  const cause = (): void => {
+    causeFailover(world, history);
+    const roles = { leader: world.sentinel('s1'), master: 'A', candidate: 'B' };
+    if (history.cause === 'handover') world.node('A').receive(() => chosen(roles));
+  };
   clock.after(causeAtMs, () => (history.startMs < 0 ? world.node('A').afterWrite.push(cause) : cause()));
   simulation.startReferenceClient();
   yield causeAtMs + history.startMs;
@@ -73,10 +86,12 @@ function causeFailover(world: Deployment, { cause, outageMs }: InterruptedHistor
   const force = (): void => world.random.pick(world.sentinels)?.forceFailover();
   world.trace?.log('fault', cause);
   if (cause === 'planned') return force();
+  if (cause === 'handover') return master.handOver(world.node('B'));
   if (cause === 'lost reply') {
+    // A long cut outlasts the move, and the wait for the old master's last replies.
     world.network.cut(client, master.name);
     world.clock.after(
-      world.random.between(100, 300),
+      world.random.between(100, world.random.oneIn(2) ? 300 : 2500),
       () => (master.breakConnections(), world.network.heal()),
     );
     return force();
@@ -90,20 +105,22 @@ function causeFailover(world: Deployment, { cause, outageMs }: InterruptedHistor
 }
 
 function interrupt(
-  { leader, candidate, master }: Failover,
+  { leader, candidate, master }: Roles,
   target: (typeof targets)[number],
   { fault, faultMs }: InterruptedHistory,
 ): void {
   const { world } = leader;
   const bystander = world.sentinel(leader.name === 's1' ? 's2' : 's1');
   const server = { leader, bystander, candidate: world.node(candidate), master: world.node(master) }[target];
+  const peer = fault === 'cut from the client' ? client : candidate;
   world.trace?.log('fault', `${fault}: ${server.name}, for ${faultMs} ms`);
   if (fault === 'crash') server.crash();
   else if (fault === 'freeze') server.freeze();
   else if (fault === 'isolate') world.network.partition([server.name]);
-  else world.network.cut(server.name, fault === 'cut from the client' ? client : candidate);
+  else world.network.cut(server.name, peer);
   world.clock.after(faultMs, () => {
     server.revive();
-    world.network.heal();
+    if (fault === 'isolate') world.network.heal();
+    else world.network.restore(server.name, peer);
   });
 }

@@ -101,6 +101,15 @@ const stallUnaware: Arbitraries<PlannedStall & Moment> = {
   skip: between(0, 10),
 };
 
+/** A stall in which the first event arrives, and that ends at about the earliest promotion. */
+const stallAtFirstEvent: Arbitraries<PlannedStall & Moment> = {
+  ...stallUnaware,
+  delayMs: between(noticeMs - 10, noticeMs),
+  skip: between(0, 3),
+  promotions: fc.constant(0),
+  ms: between(70, 130),
+};
+
 /** A stall during discovery. */
 const stallAtStart: Arbitraries<PlannedStall> = {
   promotions: fc.constantFrom(1, 1, 0),
@@ -109,6 +118,7 @@ const stallAtStart: Arbitraries<PlannedStall> = {
   skip: fc.oneof(fc.constant(0), between(0, 2), between(0, 100)),
 };
 
+const stalls = [anyStall, stallInFlight, stallUnaware, stallAtFirstEvent].map((one) => fc.record(one));
 const lagMs = fc.oneof(fc.constant(0), between(0, 80), scale(150, 3000), scale(150, 3000));
 
 const failovers = (afterMs: fc.Arbitrary<number>): fc.Arbitrary<PlannedFailover> =>
@@ -117,9 +127,7 @@ const failovers = (afterMs: fc.Arbitrary<number>): fc.Arbitrary<PlannedFailover>
     afterMs,
     resets: sometimes(7, fc.subarray([0, 1, 2], { minLength: 1 }), []),
     lagsMs: sometimes(2, listOf(lagMs, 3), []),
-    stalls: fc.array(fc.oneof(fc.record(anyStall), fc.record(stallInFlight), fc.record(stallUnaware)), {
-      maxLength: 2,
-    }),
+    stalls: fc.array(fc.oneof(...stalls), { maxLength: 2 }),
     pause: sometimes(
       3,
       fc.record({
@@ -211,9 +219,9 @@ class Operator {
     const { world } = simulation;
     world.onPublish = (channel) => this.#reach(channel);
     // A sentinel that still takes the candidate for a former master demotes it. That is no planned failover any more.
-    world.onDemotion = () =>
+    world.onDemotion = (survivor) =>
       world.clock.after(0, () => {
-        simulation.judge(world.node(this.#master));
+        simulation.judge(world.node(survivor));
         simulation.process.exit();
       });
   }

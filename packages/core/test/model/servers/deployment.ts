@@ -60,11 +60,13 @@ export class Deployment {
   readonly reconfiguredAt: number[] = [];
   /** When an operator, or a sentinel that had missed a failover, made which node a replica. */
   readonly demotions: { readonly name: string; readonly of: string; readonly at: number }[] = [];
+  /** The tags that have reached a replica. */
+  readonly replicated: Set<string> = new Set<string>();
   socketCount = 0;
   observer: Record<'chosen' | 'promoted', (failover: Failover) => void> | undefined;
   onPublish: ((channel: string) => void) | undefined;
   /** Called when the node that was promoted last becomes a replica. */
-  onDemotion: (() => void) | undefined;
+  onDemotion: ((master: string) => void) | undefined;
   readonly #triggeredFaults: TriggeredFault[] = [];
   #faultsCleared = false;
 

@@ -5,6 +5,8 @@ import type { Sentinel } from './sentinel.ts';
 
 type State = 'wait_start' | 'select_slave' | 'send_slaveof_noone' | 'wait_promotion' | 'reconf_slaves';
 
+export type Roles = Pick<Failover, 'leader' | 'master' | 'candidate'>;
+
 /** Simulates `sentinelSelectSlave()`. */
 export function selectReplica(sentinel: Sentinel): string | undefined {
   const validMs = sentinel.watchedMaster.isDown ? 5000 : 30_000;

@@ -37,7 +37,6 @@ export interface Run {
   readonly down: readonly RedisNode[];
   /** See {@link Deployment.newestMasters}. */
   readonly named: readonly string[];
-  readonly isNamedByMajority: boolean;
   /** Whether the command had waited in the socket of a frozen node. */
   readonly wasUnread: boolean;
   /** Until this time, the network has dropped the packets of the client's connection. */
@@ -127,7 +126,7 @@ export class RedisNode extends Server {
     this.writes++;
     connection.writeOffset = this.propagate(35, tag);
     const reply = `:${this.list.length}`;
-    const { nodes, sentinels, network } = this.world;
+    const { nodes, network } = this.world;
     const blockedUntil = network.isOpen(client, this.name) ? connection.blockedUntil() : this.now;
     const run: Run = {
       tag,
@@ -138,8 +137,6 @@ export class RedisNode extends Server {
       lineage: this.lineage,
       down: nodes.filter((node) => node.#isMarkedDown()),
       named: this.world.newestMasters(),
-      isNamedByMajority:
-        2 * sentinels.filter((one) => one.namedMaster === this.name).length > sentinels.length,
       wasUnread: this.since === this.now,
       blockedUntil,
     };
@@ -185,9 +182,21 @@ export class RedisNode extends Server {
       // Without a master, the deployment is down until the next promotion.
       if (this.world.promotions.at(-1)?.node === this) {
         this.world.network.faults.begin('demoted', affecting(this.name));
-        this.world.onDemotion?.();
+        this.world.onDemotion?.(of);
       }
       this.of = of;
+      this.#connect();
+    });
+  }
+
+  /** `FAILOVER TO`: pauses until the replica has caught up, and swaps the roles. Only blocked clients are disconnected. */
+  handOver(replica: RedisNode): void {
+    this.pause(replica.lagMs + this.world.network.maxLatencyMs(replica.name));
+    this.receive(() => {
+      for (const connection of this.connections) if (connection.wait) this.close(connection);
+      this.world.demotions.push({ name: this.name, of: replica.name, at: this.now });
+      replica.#promote(undefined);
+      this.of = replica.name;
       this.#connect();
     });
   }
@@ -324,6 +333,7 @@ export class RedisNode extends Server {
     this.world.trace?.log(this.name, `is an online replica of ${name}`);
     Object.assign(this, { list: [...list], lineage, offset, replicationId });
     Object.assign(link, { isOnline: true, acknowledged: offset, heardAt: this.now });
+    for (const tag of list) this.world.replicated.add(tag);
     links.add(link);
     link.master.#endWaits();
     this.#dropReplicas();
@@ -332,6 +342,7 @@ export class RedisNode extends Server {
   #apply(bytes: number, tag: string | undefined, wantsOffset: boolean): void {
     this.offset += bytes;
     if (tag) this.list.push(tag);
+    if (tag && this.of) this.world.replicated.add(tag);
     if (wantsOffset) this.#acknowledge();
     for (const link of this.links)
       if (link.isOnline) this.#toReplica(link, () => link.replica.#apply(bytes, tag, wantsOffset));
