@@ -10,6 +10,7 @@ import {
   aborted,
   isMaster,
   isReplicaOf,
+  listed,
   suspect,
   publishes,
   tick,
@@ -263,10 +264,11 @@ cases('hold, move and release', [
   },
 ]);
 
+const listsBAsMaster = reports('s2', A, 1, { replicas: [listed(B, { isMaster: true })] });
 const undemotedB = { undemoted: [B] };
-const listingBAsMaster = (...listsBAsMaster: readonly ObservationAt[]): History => [
+const listingBAsMaster = (...observations: readonly ObservationAt[]): History => [
   ...settled,
-  [90, ...listsBAsMaster],
+  [90, ...observations],
   ...promoted.slice(settled.length),
 ];
 const withFormerMasterB = listingBAsMaster(reports('s2', A, 1, undemotedB));
@@ -291,6 +293,11 @@ cases('a candidate that another sentinel may demote again', [
       ...promoted.slice(settled.length + 1),
     ],
     actions: promotedChanges,
+  },
+  {
+    title: 'is not used until that sentinel has reported since the selection, as after a stall',
+    history: [...listingBAsMaster(listsBAsMaster), [180, listsBAsMaster]],
+    actions: [start, '100 hold failover', '180 move A→B promotion'],
   },
   {
     title: 'causes no move if it is demoted',
