@@ -1,4 +1,5 @@
 import type { PlannedHistory } from './scenarios/planned.ts';
+import type { History } from './scenarios/sentinel.ts';
 import type { StartHistory } from './scenarios/start.ts';
 
 /*
@@ -23,6 +24,7 @@ const factory = { ...stream, client: 'factory' } as const;
 const setup = { nodes: 3, sentinels: 3, wantsReplicas: false, priorities: [100, 150] };
 const near = { positions: {}, jitterMs: 0.5 };
 const idle = { pingIntervalMs: 5000, roleIntervalMs: 5000, refreshIntervalMs: 30_000 };
+const quiet = { busy: 0, isPollOrdered: false, splitsReplies: false };
 const laggingB = [0, 3000, 0];
 
 const failover = (fields: Partial<Failover> = {}): Failover => ({
@@ -47,7 +49,7 @@ const stall = (after: string, place: Stall['place'], fields: Partial<Stall> = {}
 
 const history = (fields: Partial<PlannedHistory>): Omit<PlannedHistory, 'seed'> => ({
   setup: { ...setup, geography: near },
-  process: { busy: 0, isPollOrdered: false, splitsReplies: false },
+  process: quiet,
   options: {},
   writers: [stream],
   failovers: [failover()],
@@ -58,6 +60,48 @@ const history = (fields: Partial<PlannedHistory>): Omit<PlannedHistory, 'seed'> 
 export const longStall: Finding = history({
   failovers: [failover({ lagsMs: laggingB, stalls: [stall('+selected-slave', 'callback', { ms: 2500 })] })],
 });
+
+/** The former master is selected just before a sentinel demotes it, and the process stalls through its promotion. */
+export const stallAtSecondSelection: Finding = history({
+  writers: [{ ...stream, client: 'follow', everyMs: 22 }],
+  failovers: [
+    failover(),
+    failover({
+      leader: 2,
+      afterMs: 8854,
+      stalls: [stall('+selected-slave', 'callback', { delayMs: 0.2, promotions: 2, ms: 49 })],
+    }),
+  ],
+});
+
+/** The faults end `lastMs` after the last one. */
+const withFaults = (nodes: number, lastMs: number, faults: History['faults']): Omit<History, 'seed'> => ({
+  setup: { ...setup, nodes },
+  process: quiet,
+  options: {},
+  writers: [{ ...factory, everyMs: 100 }],
+  faults: [...faults, { afterMs: lastMs, fault: { at: 'network', island: [], what: 'heal' } }],
+});
+
+/** B is already a master, so the final master's data does not come through the failover that replaces A. */
+export const unreachableEarlierLeader: Omit<History, 'seed'> = withFaults(2, 3000, [
+  { afterMs: 200, fault: { at: 'sentinel', which: 0, what: 'cut off from the client' } },
+  { afterMs: 0, fault: { at: 'node', which: 1, what: 'promote' } },
+  { afterMs: 0, fault: { at: 'sentinel', which: 0, what: 'failover' } },
+]);
+
+/** The client and s2 are cut off during a failover, and s1 then loses its config epoch. */
+export const sentinelSetUpAgain: Omit<History, 'seed'> = withFaults(2, 850, [
+  { afterMs: 200, fault: { at: 'network', island: [true, false, false, false, true], what: 'partition' } },
+  { afterMs: 500, fault: { at: 'node', which: 0, what: 'freeze' } },
+  { afterMs: 3500, fault: { at: 'sentinel', which: 0, what: 'monitor again' } },
+]);
+
+/** B hangs before A has become its replica, so A is promoted again. */
+export const unsynchronizedFormerMaster: Omit<History, 'seed'> = withFaults(2, 3300, [
+  { afterMs: 300, fault: { at: 'sentinel', which: 0, what: 'failover' } },
+  { afterMs: 2300, fault: { at: 'node', which: 1, what: 'freeze' } },
+]);
 
 export const findings = (seed: number): Readonly<Record<string, Finding>> => ({
   'a former master is not counted': history({

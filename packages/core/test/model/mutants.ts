@@ -1,11 +1,17 @@
-import { sameAddress, type NodeAddress } from '../../src/address.ts';
+import { addressKey, sameAddress, type NodeAddress } from '../../src/address.ts';
 import type { Report } from '../../src/topology/replies/sentinel-messages.ts';
 import { reportingSentinels } from '../../src/topology/state/consensus.ts';
 import type { Follower } from '../../src/topology/state/follower.ts';
 import type { Change, Observation, Topology } from '../../src/topology/state/topology.ts';
 import { realSubject, type Subject } from './client/load-core.ts';
 import type { Invariant } from './checkers/invariants.ts';
-import { longStall } from './findings.ts';
+import {
+  longStall,
+  sentinelSetUpAgain,
+  stallAtSecondSelection,
+  unreachableEarlierLeader,
+  unsynchronizedFormerMaster,
+} from './findings.ts';
 import type { Kind } from './kinds.ts';
 
 /** A deliberately broken version of the code under test, and the invariant that it violates. */
@@ -49,6 +55,18 @@ const rewritingReports = (rewrite: (report: Report, before: Topology) => Partial
   rewritingObservations((one, before) =>
     one.type === 'report' ? { ...one, report: { ...one.report, ...rewrite(one.report, before) } } : one,
   );
+
+/** Keeps traffic on this master until it is demoted, by hiding the failover that replaces it. */
+const stayingOn = (host: string): Subject =>
+  rewritingObservations((one, { master, roles, provisional, configEpoch }) => {
+    if (master?.host !== host || provisional || roles.get(addressKey(master))?.kind === 'replica') return one;
+    if (one.type === 'notice') return { type: 'tick' };
+    if (one.type !== 'report') return one;
+    return {
+      ...one,
+      report: { ...one.report, master, configEpoch, replicas: [], leading: false, failover: undefined },
+    };
+  });
 
 /** Pretends that this node has just reported the role `master`. */
 const assumingMaster = (candidateIn: (observation: Observation) => NodeAddress | undefined): Subject =>
@@ -302,6 +320,37 @@ export const mutants: readonly Mutant[] = [
     breaks: 'no write is lost',
     kind: 'planned',
     subject: rewritingReports(() => ({ undemoted: [] })),
+  },
+  {
+    what: 'a report from before the selection allows an early move to a former master',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: stallAtSecondSelection,
+    // Without `isMaster`, `mayBeDemotedAgain()` has only `undemoted`, which is outdated after a stall.
+    subject: rewritingReports(({ replicas }) => ({
+      replicas: replicas.map(({ ...copy }) => {
+        delete copy.isMaster;
+        return copy;
+      }),
+    })),
+  },
+  {
+    what: 'the old master is used long after a failover whose leader was unreachable',
+    breaks: 'no write is lost',
+    fixed: unreachableEarlierLeader,
+    subject: stayingOn('A'),
+  },
+  {
+    what: 'the old master is used long after an outage in which a sentinel was set up again',
+    breaks: 'no write is lost',
+    fixed: sentinelSetUpAgain,
+    subject: stayingOn('A'),
+  },
+  {
+    what: 'the old master is used after a former master is promoted without having synchronized',
+    breaks: 'no write is lost',
+    fixed: unsynchronizedFormerMaster,
+    subject: stayingOn('B'),
   },
   {
     what: 'a handover is followed without a hold or a confirmation',
