@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DurableWriteOptions, ResolverOptions } from '@switchmaster/core';
-import { type Cluster, type ClusterNode, startCluster, Writer } from '@switchmaster/testing';
+import { type Cluster, type ClusterNode, eventually, startCluster, Writer } from '@switchmaster/testing';
 import { ioredis } from '../clients/ioredis.ts';
 import { nodeRedis } from '../clients/node-redis.ts';
 
@@ -87,7 +87,8 @@ export async function crashWhileWriting(
     const master = await cluster.masterAfter(old);
     await stopped;
     const { acked, lost, failed } = await writer.check(
-      async (keys) => (await master.command('MGET', ...keys)) as (string | null)[],
+      // A sentinel closes the connections of a node whenever it reconfigures it.
+      async (keys) => (await eventually(() => master.command('MGET', ...keys))) as (string | null)[],
     );
     return { setup, acked, lost, rejected: failed };
   } finally {

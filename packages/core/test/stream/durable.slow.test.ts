@@ -42,7 +42,11 @@ test('a number that equals all replicas loses nothing if a leader and its candid
 });
 
 test("'all' confirms nothing on the minority side, also once its only sentinel has been reset", async () => {
-  const { cluster, master, replicas, resolver, connect } = await setUp({ proxied: true });
+  // Only two sentinels can vote. After a split vote, they retry after twice the failover timeout.
+  const { cluster, master, replicas, resolver, connect } = await setUp({
+    proxied: true,
+    failoverTimeoutMs: 2000,
+  });
   const send = await connect('all');
   await eventually(() => expect(resolver.topology.promotableReplicas).toBe(2));
   const [near, far] = [at(replicas, 0), at(replicas, 1)];
