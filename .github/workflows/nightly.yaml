@@ -32,6 +32,6 @@ jobs:
           tee -a "$GITHUB_STEP_SUMMARY" <<EOF
           Check out $GITHUB_SHA. To replay:
           - a finding of the model or the explorer, run the command that the log prints with it. For the step explorer-valkey, add --server valkey-9.
-          - episode N of chaos: npx pnpm@12 chaos --seed $SEED --first N --episodes 1
+          - episode N of chaos: npx --yes pnpm@12 chaos --seed $SEED --first N --episodes 1
           - the whole run: .ci/run --all --seed=$SEED faults
           EOF

@@ -5,7 +5,7 @@ const unpublishedNote = /<!-- unpublished -->[^]*?<!-- \/unpublished -->\n+/g;
 
 /** The parts of a Containerfile that differ before and after the first release. */
 const containerParts: readonly (readonly [tarballs: string, registry: string])[] = [
-  ['# In a clone, after "npx pnpm@12 pack:all":\n', '# To build and run the image:\n'],
+  ['# In a clone, after "npx --yes pnpm@12 pack:all":\n', '# To build and run the image:\n'],
   ['/Containerfile tarballs\n', '/Containerfile .\n'],
   [
     'COPY switchmaster-[0-9]*.tgz /opt/\nRUN npm install --global /opt/switchmaster-*.tgz\n',

@@ -10,7 +10,7 @@ import { NewUser } from './new-user.ts';
 
 const check = new Checks([]).run;
 const documented = (script: string): string =>
-  extract('README.md', new RegExp(`^npx \\S+ ${script}\\b`, 'm'));
+  extract('README.md', new RegExp(`^npx --yes \\S+ ${script}\\b`, 'm'));
 
 await using user = await NewUser.create();
 console.log(await user.shell('id; pwd; node --version; npm --version; "$REDIS_SERVER" --version'));
@@ -20,7 +20,7 @@ await check('test', async () =>
   console.log(await user.shell(`${documented('test')} "$@"`, process.argv.slice(2))),
 );
 // After the first release, the README no longer has this command.
-await check('pack:all', async () => void (await user.shell('npx pnpm@12 pack:all')));
+await check('pack:all', async () => void (await user.shell('npx --yes pnpm@12 pack:all')));
 
 await check('the first install line and the first example', async () => {
   const readme = guides().find(({ page }) => page === 'README.md');

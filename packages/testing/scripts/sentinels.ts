@@ -8,7 +8,7 @@ import { startOn } from '../src/cluster/start-cluster.ts';
 import { documentedPorts, isFree } from '../src/process/ports.ts';
 
 const host = '127.0.0.1';
-const usage = `usage: npx pnpm@12 sentinels [PORT…]
+const usage = `usage: npx --yes pnpm@12 sentinels [PORT…]
 Runs a master, two replicas and a sentinel on each port until Ctrl-C. Default: ${documentedPorts.join(' ')}`;
 
 function parsePorts(args: readonly string[]): readonly number[] {
