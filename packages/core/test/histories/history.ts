@@ -87,6 +87,8 @@ interface ReportFields {
   readonly undemoted?: readonly NodeAddress[];
   readonly tickMs?: number;
   readonly isCoordinated?: true;
+  /** `SENTINEL MASTER` is denied. */
+  readonly isComplete?: false;
   readonly runIds?: readonly ReportedRunId[];
   readonly replicas?: readonly ReportedReplica[];
   /** How long ago the query was sent. */
@@ -120,6 +122,7 @@ export const reports =
       undemoted: fields.undemoted ?? [],
       peers: peersOf(sentinel, fields),
       ...(fields.isCoordinated && { isCoordinated: true }),
+      ...(fields.isComplete === false && { isComplete: false }),
       runIds: fields.runIds ?? [],
       tickMs: fields.tickMs,
     },

@@ -2,6 +2,7 @@ import type { RoleDetail } from '../../src/topology/replies/node-role.ts';
 import type { NodeAddress } from '../../src/address.ts';
 import {
   A,
+  aborted,
   B,
   cases,
   connected,
@@ -21,7 +22,7 @@ import {
 
 /** A sentinel that allows only `GET-MASTER-ADDR-BY-NAME`, so it reports no config epoch and no peers. */
 const names = (sentinel: string, master: NodeAddress): ObservationAt =>
-  reports(sentinel, master, 0, { of: [] });
+  reports(sentinel, master, 0, { of: [], isComplete: false });
 
 /** Three such sentinels. */
 const namesOnly: History = [
@@ -75,6 +76,36 @@ cases('with sentinels that report only the master address', [
       [2010, isMaster(B)],
     ],
     actions: [start, '2010 move A→B announcement'],
+  },
+]);
+
+const allName = (address: NodeAddress): ObservationAt[] => threeSentinels.map((s) => names(s, address));
+
+/** The reports cannot show the failover that the leader's events have started. */
+const selected: History = [
+  ...namesOnly,
+  [100, stage('s1', 'selected', B)],
+  [160, stage('s1', 'waiting', B)],
+  [165, ...allName(A), isMaster(A)],
+];
+
+cases('a planned failover without SENTINEL MASTER', [
+  {
+    title: 'is held until the leader of a coordinated one would have disconnected the clients',
+    history: [
+      ...selected,
+      [170, isMaster(B)],
+      [600, ...allName(A), isMaster(A), isMaster(B)],
+      [1100, stage('s1', 'promoted', B)],
+      [1150, ...allName(B), isMaster(B)],
+      [1300, isMaster(B)],
+    ],
+    actions: [start, '100 hold failover', '1200 move A→B promotion'],
+  },
+  {
+    title: 'ends when the leader aborts it',
+    history: [...selected, [500, aborted('s1'), isMaster(A), isReplicaOf(B, A)]],
+    actions: [start, '100 hold failover', '500 release aborted'],
   },
 ]);
 
