@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Writer } from './writer.ts';
 
 describe('a writer', () => {
@@ -70,5 +70,31 @@ describe('a writer', () => {
     await writer.stop();
     expect(writer.longestGapMs).toBeGreaterThanOrEqual(29);
     expect(writer.resumedAt).toBeLessThanOrEqual(writer.lastAckAt);
+  });
+});
+
+describe('a writer with a fake clock', () => {
+  beforeEach(() => void vi.useFakeTimers());
+  afterEach(() => void vi.useRealTimers());
+
+  test.each([1, 10, 19, 30])('writes %i keys per second', async (perSecond) => {
+    const writer = new Writer({ perSecond, set: () => Promise.resolve() });
+    writer.start();
+    await vi.advanceTimersByTimeAsync(2020);
+    await writer.stop();
+    expect(writer.acked).toBe(2 * perSecond);
+  });
+
+  test('counts an outage that has not ended, until it is stopped', async () => {
+    const writer = new Writer({
+      perSecond: 100,
+      set: (_, value) => (Number(value) < 10 ? Promise.resolve() : Promise.reject(new Error('OOM'))),
+    });
+    writer.start();
+    await vi.advanceTimersByTimeAsync(500);
+    await writer.stop();
+    await vi.advanceTimersByTimeAsync(1000);
+    await writer.stop();
+    expect(writer.longestGapMs).toBe(400);
   });
 });

@@ -33,7 +33,7 @@ export interface WriterStats {
   readonly failed: number;
   /** Writes that were still in flight when the writer stopped waiting. */
   readonly hung: number;
-  /** The longest time without an acknowledgement, in milliseconds. */
+  /** The longest time without an acknowledgement, in milliseconds. It includes an outage that lasted until `stop()`. */
   readonly longestGapMs: number;
   /** The time from the first lost write to the last, in milliseconds. */
   readonly lostForMs: number;
@@ -82,6 +82,7 @@ export class Writer {
   #started = 0;
   #pending = 0;
   #failed = 0;
+  #isFailing = false;
   #longestGapMs = 0;
   #resumedAt = 0;
   #lastAckAt = 0;
@@ -147,6 +148,7 @@ export class Writer {
 
   /** Stops writing, and waits until no write is in flight or the timeout expires. */
   async stop(options: StopOptions = {}): Promise<void> {
+    const wasWriting = this.#timer !== undefined;
     clearInterval(this.#timer);
     this.#timer = undefined;
     // oxlint-disable-next-line typescript/no-deprecated
@@ -154,7 +156,7 @@ export class Writer {
     const deadline = performance.now() + timeoutMs;
     while (this.#pending > 0 && performance.now() < deadline)
       await new Promise((resolve) => setTimeout(resolve, 5));
-    if (this.#pending > 0) this.#recordGap();
+    if (this.#pending > 0 || (wasWriting && this.#isFailing)) this.#recordGap();
   }
 
   /** Reads every acknowledged key with `read`, normally from the current master, and counts the missing ones. */
@@ -183,7 +185,8 @@ export class Writer {
     const { perSecond = 1000, maxPending = 50 } = this.#options;
     const now = performance.now();
     // Catch up on the writes that a busy machine missed, but limit the size of the burst.
-    this.#due = Math.min(this.#due + ((now - this.#lastTickAt) * perSecond) / 1000, perSecond / 20);
+    const maxBurst = Math.max(2, perSecond / 20);
+    this.#due = Math.min(this.#due + ((now - this.#lastTickAt) * perSecond) / 1000, maxBurst);
     this.#lastTickAt = now;
     for (; this.#due >= 1 && this.#pending < maxPending; this.#due--) this.#write(this.#started++);
   }
@@ -206,12 +209,14 @@ export class Writer {
   }
 
   #acknowledge(number: number): void {
+    this.#isFailing = false;
     this.#recordGap();
     this.#acked.push({ number, at: this.#lastAckAt });
   }
 
   #reject(error: unknown): void {
     this.#failed++;
+    this.#isFailing = true;
     this.#errors.add(error instanceof Error ? error.message : String(error));
   }
 
