@@ -108,7 +108,6 @@ describe('a drill', () => {
       leftBehindBytes: 0,
     });
     expect(ours.exitCode).toBe(0);
-    await cluster.settled();
 
     const theirs = await cli(['drill', '--yes', '--client', 'ioredis', ...flagsOf(cluster)]);
     expect(theirs.stdout).toMatch(/lost +[\d,]*[1-9][\d,]* {2}acknowledged, but missing on the master/);

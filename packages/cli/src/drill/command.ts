@@ -17,7 +17,7 @@ import { clientNames, loadClient, type ClientName } from './clients/index.ts';
 import { drill } from './drill.ts';
 import { faultNames, faults, type FaultName } from './faults.ts';
 import { DrillKeys, ttlSeconds } from './keys.ts';
-import { describePlan, render, drillReport, type DrillReport } from './report.ts';
+import { describePlan, render, drillReport, hasFailed, type DrillReport } from './report.ts';
 import { openTarget, type DrillTarget } from './target.ts';
 
 interface Options {
@@ -31,6 +31,8 @@ interface Options {
   readonly json?: boolean;
 }
 
+const stepTimeoutMs = 60_000;
+
 const epilogue = `
 Examples:
   switchmaster drill --sentinel s1:26379 --name mymaster
@@ -41,7 +43,8 @@ Examples:
 Clients: "core" is a minimal built-in client. "ioredis" and "node-redis" use
 their own Sentinel support, and "switchmaster-…" use our adapters. Packages are
 loaded from the current directory if they are installed there. Exits with 1 if
-acknowledged writes were lost, or if writes never got a reply.`;
+acknowledged writes were lost, writes never got a reply or did not resume, or
+the fault did not take effect.`;
 
 export function registerDrill(program: Command, context: Context): void {
   const command = program
@@ -103,6 +106,7 @@ async function runDrill(
       client: connectedClient,
       fault: faults[fault],
       perSecond: rate,
+      timeoutMs: stepTimeoutMs,
       signal: context.signal,
     });
     report = drillReport(fault, client, stats, loss);
@@ -112,7 +116,7 @@ async function runDrill(
   }
   output.json(report);
   output.text(render(report, output));
-  return report.lost > 0 || report.hung > 0 ? exitCodes.failed : exitCodes.ok;
+  return hasFailed(report) ? exitCodes.failed : exitCodes.ok;
 }
 
 /**

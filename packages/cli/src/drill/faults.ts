@@ -1,6 +1,8 @@
-import { formatAddress, sameAddress, type NodeAddress } from '@switchmaster/core';
-import { parseFields, toAddress, toStrings } from '../replies.ts';
-import type { DrillTarget } from './target.ts';
+import { formatAddress } from '@switchmaster/core';
+import { parseFields, toStrings } from '../replies.ts';
+import { requestFailover, unfinishedFailover } from './failover.ts';
+import { awaitReadiness } from './readiness.ts';
+import type { DrillContext, DrillTarget } from './target.ts';
 
 /** A fault that a drill can inject into a live deployment. */
 export interface Fault {
@@ -8,9 +10,12 @@ export interface Fault {
   readonly title: string;
   /** Describes the fault, for the confirmation prompt. */
   describe(target: DrillTarget): string;
-  inject(target: DrillTarget): Promise<void>;
-  /** Whether the deployment has recovered from the fault. */
-  isOver(target: DrillTarget): Promise<boolean>;
+  /** Waits until the fault is safe to inject. */
+  prepare?(context: DrillContext): Promise<unknown>;
+  /** Throws unless a server has accepted the fault. */
+  inject(context: DrillContext): Promise<void>;
+  /** What has yet to happen before the fault is over, if anything. */
+  unfinished?(target: DrillTarget): Promise<string | undefined>;
 }
 
 export const faultNames = ['failover', 'kill-connection', 'pause'] as const;
@@ -23,56 +28,23 @@ export const faults: Readonly<Record<FaultName, Fault>> = {
     describe: ({ name, master }) =>
       `runs SENTINEL FAILOVER ${name}, which replaces ${formatAddress(master)} with a replica. Any client that keeps ` +
       'writing to the old master during the next ten seconds loses those writes, including your applications',
+    prepare: awaitReadiness,
     inject: requestFailover,
-    isOver: isOldMasterDemoted,
+    unfinished: unfinishedFailover,
   },
   'kill-connection': {
     title: 'killing the connection',
     describe: ({ connectionName, master }) =>
       `runs CLIENT KILL on ${formatAddress(master)} for the drill's own connections, named ${connectionName}`,
-    inject: killOwnConnections,
-    isOver: () => Promise.resolve(true),
+    inject: ({ target }) => killOwnConnections(target),
   },
   pause: {
     title: 'pausing writes',
     describe: ({ master, pauseMs }) =>
       `runs CLIENT PAUSE ${pauseMs} WRITE on ${formatAddress(master)}, which blocks the writes of all clients for ${pauseMs} ms`,
-    inject: pauseWrites,
-    isOver: () => Promise.resolve(true),
+    inject: ({ target }) => pauseWrites(target),
   },
 };
-
-async function requestFailover({ servers, resolver, name }: DrillTarget): Promise<void> {
-  let failure: unknown = new Error(
-    'no sentinel is connected, so the failover cannot be started. Run "switchmaster doctor"',
-  );
-  for (const address of resolver.topology.sentinels.filter(({ state }) => state === 'connected')) {
-    try {
-      using sentinel = await servers.connect('sentinel', address);
-      await sentinel.request('SENTINEL', 'FAILOVER', name);
-      return;
-    } catch (error) {
-      failure = error;
-    }
-  }
-  throw failure;
-}
-
-async function isOldMasterDemoted({ servers, resolver, master }: DrillTarget): Promise<boolean> {
-  const { phase, master: current } = resolver.topology;
-  if (phase !== 'following' || !current || sameAddress(current, master)) return false;
-  const upstream = await masterOf(servers, master);
-  return upstream !== undefined && sameAddress(upstream, current);
-}
-
-async function masterOf(
-  servers: DrillTarget['servers'],
-  address: NodeAddress,
-): Promise<NodeAddress | undefined> {
-  using node = await servers.connect('node', address);
-  const [, host, port] = toStrings(await node.request('ROLE'));
-  return toAddress(host, port);
-}
 
 async function killOwnConnections({ servers, master, connectionName }: DrillTarget): Promise<void> {
   using node = await servers.connect('node', master);

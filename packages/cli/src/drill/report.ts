@@ -1,8 +1,8 @@
 import { formatAddress, type LossEvent } from '@switchmaster/core';
-import type { WriterStats } from '@switchmaster/testing';
 import type { Output } from '../output.ts';
 import { bulletList } from '../wrap.ts';
 import type { ClientName } from './clients/index.ts';
+import type { DrillResult } from './drill.ts';
 import { type FaultName, faults } from './faults.ts';
 import { ttlSeconds } from './keys.ts';
 import type { DrillTarget } from './target.ts';
@@ -19,17 +19,34 @@ export interface DrillReport {
   readonly errors: readonly string[];
   /** Bytes written by any client that only the old master has. `null` if unknown, and absent without a failover. */
   readonly leftBehindBytes?: number | null;
+  /** Present if the fault did not take effect, or writes did not resume. */
+  readonly reason?: string | undefined;
 }
 
 export function drillReport(
   fault: FaultName,
   client: ClientName,
-  stats: WriterStats,
+  stats: DrillResult,
   loss: LossEvent | undefined,
 ): DrillReport {
-  const { acked, lost, failed, hung, longestGapMs, errors } = stats;
+  const { acked, lost, failed, hung, longestGapMs, errors, reason } = stats;
   const leftBehind = loss && { leftBehindBytes: loss.bytes ?? null };
-  return { fault, client, acknowledged: acked, lost, failed, hung, longestGapMs, errors, ...leftBehind };
+  return {
+    fault,
+    client,
+    acknowledged: acked,
+    lost,
+    failed,
+    hung,
+    longestGapMs,
+    errors,
+    ...leftBehind,
+    reason,
+  };
+}
+
+export function hasFailed({ lost, hung, reason }: DrillReport): boolean {
+  return lost > 0 || hung > 0 || reason !== undefined;
 }
 
 /** Describes the drill, for the confirmation prompt. */
@@ -52,7 +69,7 @@ export function describePlan(
 }
 
 export function render(report: DrillReport, { colors }: Output): string {
-  const { acknowledged, lost, failed, hung, longestGapMs, errors, leftBehindBytes } = report;
+  const { acknowledged, lost, failed, hung, longestGapMs, errors, leftBehindBytes, reason } = report;
   const count = (value: number): string => value.toLocaleString('en-US').padStart(9);
   const bad = (value: number): string => (value > 0 ? colors.red(count(value)) : colors.green(count(value)));
   const leftBehind = (bytes: number | null): string =>
@@ -67,5 +84,6 @@ export function render(report: DrillReport, { colors }: Output): string {
     `outage       ${count(longestGapMs)}  ms, the longest time without an acknowledgement`,
     ...(leftBehindBytes === undefined ? [] : [`left behind  ${leftBehind(leftBehindBytes)}`]),
     ...errors.map((error) => colors.dim(`             ${error}`)),
+    ...(reason === undefined ? [] : [colors.red(`Failed: ${reason}. Run "switchmaster doctor".`)]),
   ].join('\n');
 }

@@ -1,4 +1,11 @@
-import { createResolver, type NodeAddress, type Resolver, type Servers } from '@switchmaster/core';
+import {
+  createResolver,
+  formatAddress,
+  type NodeAddress,
+  type Resolver,
+  sameAddress,
+  type Servers,
+} from '@switchmaster/core';
 import type { ConnectionOptions } from '../connection-options.ts';
 import { UsageError } from '../errors.ts';
 import { currentDownAfter } from '../pause/down-after.ts';
@@ -19,6 +26,24 @@ export interface DrillTarget extends AsyncDisposable {
   readonly pauseMs: number;
   /** The shortest `down-after-milliseconds` of the sentinels. */
   readonly downAfterMs: number;
+}
+
+/** What each step of a drill needs. */
+export interface DrillContext {
+  readonly target: DrillTarget;
+  /** How long each step may wait. */
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal;
+  readonly log: (line: string) => void;
+}
+
+/** The user has confirmed a fault on one master, and the drill observes only that one. */
+export function assertSameMaster({ resolver, master }: DrillTarget): void {
+  const current = resolver.topology.master;
+  if (current && !sameAddress(current, master))
+    throw new Error(
+      `no fault was injected, because the master has changed to ${formatAddress(current)}. Try again`,
+    );
 }
 
 export async function openTarget(

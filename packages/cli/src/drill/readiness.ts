@@ -1,0 +1,75 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type NodeAddress, ReplyError } from '@switchmaster/core';
+import { query } from '../deployment.ts';
+import { parseInfo, toRow, toRows } from '../replies.ts';
+import {
+  findObstacle,
+  findObstacleAtMaster,
+  type Obstacle,
+  type SentinelReplies,
+  wait,
+} from './obstacles.ts';
+import { assertSameMaster, type DrillContext, type DrillTarget } from './target.ts';
+
+const pollMs = 250;
+
+export interface Readiness {
+  /** The sentinels that replied. Only these may lead the failover, because each selects from its own list. */
+  readonly sentinels: readonly NodeAddress[];
+  /** Set if the user may not run the commands that show the state of the replicas. */
+  readonly isUnchecked?: true;
+}
+
+/** Waits until every replica that the sentinels can promote has synchronized. Throws if a failover stays unsafe. */
+export async function awaitReadiness({ target, timeoutMs, signal, log }: DrillContext): Promise<Readiness> {
+  const deadline = performance.now() + timeoutMs;
+  let lastReason: string | undefined;
+  for (;;) {
+    const result = await check(target).catch((error: unknown) =>
+      wait(`the replicas could not be checked (${(error as Error).message})`),
+    );
+    signal.throwIfAborted();
+    assertSameMaster(target);
+    if ('sentinels' in result) return result;
+    const { action, reason } = result;
+    if (action === 'refuse' || performance.now() > deadline)
+      throw new Error(`no failover was started, because ${reason}. Run "switchmaster doctor"`);
+    if (reason !== lastReason) log(`waiting, because ${reason}`);
+    lastReason = reason;
+    await sleep(pollMs, undefined, { signal });
+  }
+}
+
+async function check(target: DrillTarget): Promise<Readiness | Obstacle> {
+  const replies = await queryConnectedSentinels(target);
+  const obstacle = findObstacle(replies);
+  if (obstacle) return obstacle;
+  const sentinels = replies.map(({ address }) => address);
+  if (replies.every(({ isComplete }) => isComplete)) return { sentinels };
+  using master = await target.servers.connect('node', target.master);
+  const info = await query(master, 'INFO', 'replication');
+  if (info instanceof ReplyError) return { sentinels, isUnchecked: true };
+  return findObstacleAtMaster(parseInfo(info)) ?? { sentinels };
+}
+
+interface Listing extends SentinelReplies {
+  /** False if `SENTINEL REPLICAS` is denied, or omits a replica with `replica-announced no`. */
+  readonly isComplete: boolean;
+}
+
+/** Leaves out the sentinels that fail, and throws if all of them do. */
+async function queryConnectedSentinels(target: DrillTarget): Promise<Listing[]> {
+  const connected = target.resolver.topology.sentinels.filter(({ state }) => state === 'connected');
+  const results = await Promise.allSettled(connected.map((address) => querySentinel(target, address)));
+  const replies = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  if (replies.length === 0 && results[0]?.status === 'rejected') throw results[0].reason;
+  return replies;
+}
+
+async function querySentinel({ servers, name }: DrillTarget, address: NodeAddress): Promise<Listing> {
+  using sentinel = await servers.connect('sentinel', address);
+  const master = toRow(await query(sentinel, 'SENTINEL', 'MASTER', name));
+  const reply = await query(sentinel, 'SENTINEL', 'REPLICAS', name);
+  const isComplete = Array.isArray(reply) && reply.length >= Number(master.get('num-slaves') ?? 0);
+  return { address, master, replicas: toRows(reply), isComplete };
+}

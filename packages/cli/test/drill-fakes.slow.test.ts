@@ -1,0 +1,192 @@
+import { createServers } from '@switchmaster/core';
+import { eventually, type InstanceFields, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
+import { describe, expect, it } from 'vitest';
+import { drill } from '../src/drill/drill.ts';
+import { requestFailover } from '../src/drill/failover.ts';
+import { type FaultName, faults } from '../src/drill/faults.ts';
+import { DrillKeys } from '../src/drill/keys.ts';
+import { drillReport, hasFailed } from '../src/drill/report.ts';
+import { openTarget } from '../src/drill/target.ts';
+import { assertNoLeaks, optionsFor } from './doctor-support.ts';
+
+assertNoLeaks();
+
+const denied = '-NOPERM no permissions\r\n';
+
+/** The reply to `MGET` if no write is lost. Each key is `k` followed by its value. */
+const allValues = ([, ...keys]: readonly string[]): string =>
+  `*${keys.length}\r\n${keys.map((key) => `+${key.slice(1)}\r\n`).join('')}`;
+
+async function startFakes(timeoutMs = 0) {
+  const master = await startFakeNode();
+  const replica = await startFakeNode({ role: 'replica', master });
+  for (const node of [master, replica]) node.reply('mget', allValues);
+  const sentinels = await Promise.all([1, 2].map(() => startFakeSentinel({ master, replicas: [replica] })));
+  const options = optionsFor({ name: 'mymaster', sentinels });
+  const target = await openTarget(options, createServers(options), { connectionName: 'drill', pauseMs: 1 });
+  await eventually(() =>
+    expect(target.resolver.topology.sentinels.map(({ state }) => state)).toEqual(['connected', 'connected']),
+  );
+  const lines: string[] = [];
+  const context = {
+    target,
+    timeoutMs,
+    signal: new AbortController().signal,
+    log: (line: string) => void lines.push(line),
+  };
+  return {
+    ...{ master, replica, sentinels, lines, context },
+    requests: () =>
+      sentinels.flatMap(({ received }) => received).filter(({ args }) => args[1] === 'FAILOVER').length,
+    reply: (command: string, raw: string) => sentinels.forEach((one) => one.reply(command, raw)),
+    list(...rows: InstanceFields[]) {
+      for (const one of sentinels)
+        one.replicas = rows.map((fields) => ({ host: replica.host, port: replica.port, fields }));
+    },
+    async promote() {
+      replica.promote();
+      for (const one of sentinels) one.switchMaster(replica);
+      await eventually(() =>
+        expect(target.resolver.topology).toMatchObject({
+          phase: 'following',
+          master: { port: replica.port },
+        }),
+      );
+    },
+    async drill(fault: FaultName, set: () => Promise<void> = () => Promise.resolve()) {
+      const client = { set, close() {} };
+      const result = await drill({
+        ...context,
+        client,
+        fault: faults[fault],
+        keys: new DrillKeys('k'),
+        perSecond: 50,
+      });
+      return drillReport(fault, 'core', result, undefined);
+    },
+    async [Symbol.asyncDispose]() {
+      for (const one of [target, ...sentinels, replica, master]) await one[Symbol.asyncDispose]();
+    },
+  };
+}
+
+describe.concurrent('the request for a failover', () => {
+  it('waits for a replica, and says so', async () => {
+    await using fakes = await startFakes(20_000);
+    fakes.list({ 'master-link-status': 'err' });
+    const running = requestFailover(fakes.context);
+    await eventually(() =>
+      expect(fakes.lines.join()).toContain(`can promote 127.0.0.1:${fakes.replica.port}`),
+    );
+    expect(fakes.requests()).toBe(0);
+    fakes.list({});
+    await running;
+    expect(fakes.requests()).toBe(1);
+  });
+
+  it('is refused without waiting if a replica is listed twice', async () => {
+    await using fakes = await startFakes(20_000);
+    fakes.list({ runid: 'a' }, { runid: 'a', ip: 'localhost' });
+    await expect(requestFailover(fakes.context)).rejects.toThrow('a replica of itself');
+    expect([fakes.requests(), fakes.lines]).toEqual([0, []]);
+  });
+
+  it('is refused if no sentinel lists its replicas in time', async () => {
+    await using fakes = await startFakes();
+    for (const one of fakes.sentinels) one.hang('sentinel replicas');
+    await expect(requestFailover(fakes.context)).rejects.toThrow('could not be checked');
+  });
+
+  it.each([
+    ['denied', denied],
+    ['incomplete', '*0\r\n'],
+  ])('asks the master if the list of replicas is %s', async (_, reply) => {
+    await using fakes = await startFakes();
+    fakes.reply('sentinel replicas', reply);
+    await expect(requestFailover(fakes.context)).rejects.toThrow('no replica is connected');
+    fakes.master.replicas = [fakes.replica];
+    await requestFailover(fakes.context);
+    expect([fakes.requests(), fakes.lines]).toEqual([1, []]);
+  });
+
+  it('warns if every check is denied', async () => {
+    await using fakes = await startFakes();
+    for (const command of ['sentinel master', 'sentinel replicas']) fakes.reply(command, denied);
+    fakes.master.reply('info', denied);
+    await requestFailover(fakes.context);
+    expect([fakes.requests(), fakes.lines]).toEqual([1, [expect.stringContaining('it is unknown')]]);
+  });
+
+  it.each([
+    ['INPROG', 1],
+    ['NOGOODSLAVE', 2],
+  ])('with the reply %s goes to %i of two sentinels', async (code, count) => {
+    await using fakes = await startFakes();
+    fakes.reply('sentinel failover', `-${code} no\r\n`);
+    await expect(requestFailover(fakes.context)).rejects.toThrow(code);
+    expect(fakes.requests()).toBe(count);
+  });
+
+  it('is not repeated after a timeout', async () => {
+    await using fakes = await startFakes();
+    for (const one of fakes.sentinels) one.hang('sentinel failover');
+    await expect(requestFailover(fakes.context)).rejects.toThrow('may have started a failover');
+    expect(fakes.requests()).toBe(1);
+  });
+});
+
+describe.concurrent('a drill', () => {
+  it('writes nothing if a replica does not synchronize in time', async () => {
+    await using fakes = await startFakes();
+    fakes.list({ 'master-link-status': 'err' });
+    await expect(fakes.drill('failover')).rejects.toThrow('have not seen it synchronize');
+    expect([fakes.requests(), fakes.lines]).toEqual([0, []]);
+  });
+
+  it('injects no fault if writes are rejected', async () => {
+    await using fakes = await startFakes();
+    await expect(fakes.drill('failover', () => Promise.reject(new Error('NOPERM')))).rejects.toThrow(
+      'cannot write: NOPERM',
+    );
+    expect(fakes.requests()).toBe(0);
+  });
+
+  it('injects no fault if the master has changed', async () => {
+    await using fakes = await startFakes();
+    await fakes.promote();
+    await expect(requestFailover(fakes.context)).rejects.toThrow('the master has changed');
+    await expect(fakes.drill('pause')).rejects.toThrow('the master has changed');
+  });
+
+  it('fails if the master is not replaced', async () => {
+    await using fakes = await startFakes();
+    const report = await fakes.drill('failover');
+    expect(report).toMatchObject({ lost: 0, hung: 0 });
+    expect(report.reason).toContain('was not replaced');
+    expect(hasFailed(report)).toBe(true);
+  });
+
+  it.each([0, 3])('fails if only %i writes succeed after the fault', async (count) => {
+    await using fakes = await startFakes();
+    let sent = 0;
+    const { reason } = await fakes.drill('pause', async () => {
+      if (fakes.lines.includes(faults.pause.title) && sent++ >= count) throw new Error('OOM');
+    });
+    expect(reason).toContain('writes did not resume');
+  });
+
+  it.each([
+    ['with', undefined],
+    ['without', denied],
+  ])("sees the demotion %s ROLE, under any of the new master's names", async (_, reply) => {
+    await using fakes = await startFakes();
+    const unfinished = () => faults.failover.unfinished?.(fakes.context.target);
+    fakes.master.reply('role', reply);
+    await fakes.promote();
+    expect(await unfinished()).toContain('was not demoted');
+    fakes.master.demote({ host: 'localhost', port: fakes.replica.port });
+    expect(await unfinished()).toBeUndefined();
+    await fakes.master.close();
+    expect(await unfinished()).toContain('did not report its role');
+  });
+});
