@@ -6,10 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { Rolldown } from 'tsdown';
 import { environmentWithRedis } from './ensure-redis.mjs';
 import { findServer } from './matrix/servers.mjs';
+import './require-dependencies.mjs';
 import { runNode } from './run.mjs';
+
+const { Rolldown } = await import('tsdown');
 
 const root = new URL('..', import.meta.url);
 const main = new URL('apps/explorer/src/main.ts', root);

@@ -4,11 +4,13 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { Command } from 'commander';
 import { ensureRedis } from './ensure-redis.mjs';
 import { removeGlideLeftovers } from './glide-leftovers.mjs';
 import { findNode, findRuntime, runtimes } from './matrix/runtimes.mjs';
 import { availableServers, findServer, servers } from './matrix/servers.mjs';
+import './require-dependencies.mjs';
+
+const { Command } = await import('commander');
 
 /** The tests whose result can depend on the server's version. */
 const SERVER_TESTS = [

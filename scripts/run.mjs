@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import './native-pnpm.mjs';
+import './require-dependencies.mjs';
 import { environmentWithRedis } from './ensure-redis.mjs';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));

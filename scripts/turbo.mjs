@@ -1,4 +1,6 @@
 // node scripts/turbo.mjs ARGUMENTS…: runs turbo with a pnpm that it can start.
 
 import './native-pnpm.mjs';
-import 'turbo/bin/turbo';
+import './require-dependencies.mjs';
+
+await import('turbo/bin/turbo');

@@ -72,6 +72,8 @@ export class NewUser {
       NO_COLOR: '1',
       TURBO_TELEMETRY_DISABLED: '1',
       npm_config_audit: 'false',
+      // Without a terminal, npx would otherwise assume `--yes`.
+      npm_config_yes: 'false',
     };
   }
 }
