@@ -12,6 +12,7 @@ import {
   row,
   sentinels,
   settings,
+  withSecondAddress,
 } from './healthy-snapshot.ts';
 
 const day = 24 * 60 * 60 * 1000;
@@ -172,6 +173,24 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
       },
     }),
     ['problem second-name'],
+  ],
+  [
+    'two sentinels list a replica by name and by IP address',
+    sentinels({ 1: { replicas: withSecondAddress() }, 2: { replicas: withSecondAddress() } }),
+    ['problem second-address'],
+  ],
+  [
+    'a sentinel lists a replica with priority 0 twice',
+    sentinels({ 2: { replicas: withSecondAddress({ 'slave-priority': 0 }) } }),
+    ['note second-address'],
+  ],
+  [
+    'INFO is denied, and a sentinel reports a broken link',
+    {
+      ...nodes({ '10.0.0.1': { replicas: [] }, '10.0.0.2': { info: row({}), deniedCommands: ['INFO'] } }),
+      ...sentinels({ 1: { replicas: [replicaRow('10.0.0.2', { 'master-link-status': 'err' })] } }),
+    },
+    ['warning replica-link', 'note own-rights'],
   ],
   [
     'a guard was killed during a failover',

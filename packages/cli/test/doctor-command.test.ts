@@ -83,12 +83,38 @@ describe('exit codes', () => {
     [[...ignoreTestSetup], 1],
     [['--ignore', 'min-replicas,single-host,persistence,unconfirmed-replica'], 0],
     [['--rule', 'quorum'], 0],
+    [['--rule', 'min-replicas', '--rule', 'quorum'], 1],
+    [[...ignoreTestSetup, '--ignore', 'min-replicas'], 0],
   ])('%j: %d', async (more, expected) => {
     expect((await runProgram([...flags, ...more], { env })).code).toBe(expected);
   });
 
+  it.each([
+    ['replica-link', 1],
+    ['tilt', 0],
+    ['tilt --guard', 1],
+  ])("--rule %s without the nodes' password: %d", async (rule, expected) => {
+    const input = { SWITCHMASTER_SENTINEL_PASSWORD: env.SWITCHMASTER_SENTINEL_PASSWORD };
+    expect((await runProgram([...flags, '--rule', ...rule.split(' ')], { env: input })).code).toBe(expected);
+  });
+
+  it('3 with --rule when the sentinels monitor no master', async () => {
+    await using sentinel = await startFakeNode();
+    sentinel.reply('role', '*2\r\n$8\r\nsentinel\r\n*0\r\n');
+    const { code, stderr } = await runProgram([
+      'doctor',
+      '-s',
+      `${sentinel.host}:${sentinel.port}`,
+      '--rule',
+      'tilt',
+    ]);
+    expect(stderr).toContain('no rule could be checked');
+    expect(code).toBe(3);
+  });
+
   it.each<[string, string[], RegExp]>([
     ['an unknown rule', ['--rule', 'nope'], /Unknown rule 'nope'/],
+    ['no rule to run', ['--rule', 'tilt', '--ignore', 'tilt'], /leaves no rule/],
     ['an unknown severity', ['--fail-on', 'maybe'], /Allowed choices are problem, warning, note, never/],
     ['an unknown flag', ['--fast'], /unknown option '--fast'/],
     ['an extra argument', ['s1'], /too many arguments/],

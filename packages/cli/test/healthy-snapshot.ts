@@ -84,6 +84,14 @@ export function replicaRow(ip: string, more: Readonly<Record<string, string | nu
   return row({ ip, port: 6379, flags: 'slave', 'master-link-status': 'ok', 'slave-priority': 100, ...more });
 }
 
+/** A reply to `SENTINEL REPLICAS` that lists 10.0.0.2 under its host name too. */
+export function withSecondAddress(more: Readonly<Record<string, string | number>> = {}): Row[] {
+  const entries = ['10.0.0.2', 'redis-2'].map((ip) =>
+    replicaRow(ip, { name: `${ip}:6379`, runid: 'same', ...more }),
+  );
+  return [...entries, replicaRow('10.0.0.3')];
+}
+
 /** A healthy deployment with one master, two replicas and three sentinels. */
 export function healthySnapshot(more: Partial<Snapshot> = {}): Snapshot {
   return {

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type NodeAddress, parseAddress } from '@switchmaster/core';
+import { type NodeAddress, parseAddress, SwitchmasterError } from '@switchmaster/core';
 import {
   addConnectionOptions,
   type ConnectionOptions,
@@ -7,6 +7,7 @@ import {
 } from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { openDeployment, type TimedOutServers } from '../deployment.ts';
+import { UsageError } from '../errors.ts';
 import { exitCodes } from '../exit-code.ts';
 import { checkGuardReadiness } from '../guard/readiness.ts';
 import { checkGuardPermissions } from '../guard/permissions.ts';
@@ -23,6 +24,8 @@ import { rules } from './rules/index.ts';
 import { shellLines } from './shell.ts';
 import { sortSnapshot } from './snapshot.ts';
 import { collectSnapshot } from './collect.ts';
+import { withoutPeriod } from './format.ts';
+import { requiringEvidence, uncheckedGuardRights } from './unchecked.ts';
 
 interface DoctorOptions {
   readonly rule: readonly Rule[];
@@ -44,6 +47,8 @@ Examples:
   switchmaster doctor --ignore persistence,single-host --fail-on problem
   switchmaster doctor --json | jq '.findings[].what'
 
+A rule that --rule names reports a problem if it could check nothing.
+
 Exit codes:
   0  no finding reaches the severity of --fail-on
   1  at least one finding does
@@ -57,7 +62,12 @@ export function registerDoctor(program: Command, context: Context): void {
     .description(
       'Queries all sentinels and nodes, and reports what is wrong, why it matters and what to do, most severe first. It changes nothing.',
     )
-    .addOption(ruleOption('--rule <names>', 'run only these rules (comma-separated)').default(rules, 'all'))
+    .addOption(
+      ruleOption('--rule <names>', 'run only these rules (comma-separated, repeatable)').default(
+        rules,
+        'all',
+      ),
+    )
     .addOption(ruleOption('--ignore <names>', 'skip these rules').default([], 'none'))
     .addOption(
       new Option('--fail-on <severity>', 'exit with 1 at this severity or above')
@@ -70,8 +80,15 @@ export function registerDoctor(program: Command, context: Context): void {
     .addHelpText('after', `${listRules()}\n${examples}`);
   addConnectionOptions(command).action(async (options: DoctorOptions) => {
     const output = createOutput(context, options);
+    if (chosenRules(options).length === 0 && options.guard !== true)
+      throw new UsageError('--ignore leaves no rule to run. Remove a name from it.');
     const timedOut: TimedOutServers = new Map();
     const connections = await readAllConnectionOptions(command, context, timedOut);
+    if (connections.length === 0 && options.rule !== rules)
+      throw new SwitchmasterError(
+        'NAME_UNKNOWN',
+        'The sentinels monitor no master, so no rule could be checked.',
+      );
     const all: MasterReport[] = [];
     for (let i = 0; i < connections.length; i += concurrency) {
       const batch = connections.slice(i, i + concurrency);
@@ -96,17 +113,24 @@ export function registerDoctor(program: Command, context: Context): void {
 
 async function diagnoseMaster(
   connection: ConnectionOptions,
-  { rule, ignore, guard, node = [] }: DoctorOptions,
+  options: DoctorOptions,
   { signal }: Context,
   timedOut: TimedOutServers,
 ): Promise<MasterReport> {
+  const { guard, node = [] } = options;
   using deployment = await openDeployment(connection, signal, timedOut);
   const snapshot = sortSnapshot(await collectSnapshot(deployment, signal, node));
   signal.throwIfAborted();
   const guardFindings =
     guard === true ? [...(await checkGuardPermissions(deployment)), ...checkGuardReadiness(snapshot)] : [];
+  return { snapshot, findings: [...guardFindings, ...runRules(snapshot, chosenRules(options))] };
+}
+
+/** Without `--rule`, the option's value is `rules` itself. */
+function chosenRules({ rule, ignore, guard }: DoctorOptions): Rule[] {
   const chosen = rule.filter((one) => !ignore.includes(one));
-  return { snapshot, findings: [...guardFindings, ...runRules(snapshot, chosen)] };
+  if (rule === rules) return chosen;
+  return [...chosen.map(requiringEvidence), ...(guard === true ? [uncheckedGuardRights] : [])];
 }
 
 function toAddresses(text: string, previous: readonly NodeAddress[] = []): NodeAddress[] {
@@ -114,14 +138,15 @@ function toAddresses(text: string, previous: readonly NodeAddress[] = []): NodeA
     const addresses = text.split(',').map((one) => parseAddress(one.trim(), 6379));
     return [...previous, ...addresses];
   } catch (error) {
-    throw new InvalidArgumentError(`${(error as Error).message}.`);
+    throw new InvalidArgumentError(`${withoutPeriod((error as Error).message)}.`);
   }
 }
 
 function ruleOption(flags: string, description: string): Option {
-  return new NamesOption(flags, description, rules).argParser((text) =>
-    text.split(',').map((name) => findRule(name.trim())),
-  );
+  return new NamesOption(flags, description, rules).argParser((text, previous: readonly Rule[]) => {
+    const named = text.split(',').map((name) => findRule(name.trim()));
+    return [...new Set([...(previous === rules ? [] : previous), ...named])];
+  });
 }
 
 function findRule(name: string): Rule {

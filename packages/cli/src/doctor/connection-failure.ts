@@ -1,5 +1,6 @@
 import { formatAddress, isSwitchmasterError, ReplyError, type ServerKind } from '@switchmaster/core';
 import { describeAuthCode } from '../auth-codes.ts';
+import { withoutPeriod } from './format.ts';
 import type { NodeSnapshot, ConnectionFailure } from './snapshot.ts';
 
 /** Classifies an error from connecting to a server or querying it. */
@@ -16,7 +17,7 @@ export function toConnectionFailure(error: unknown): ConnectionFailure {
 export function describeMasterFailure({ address, failure }: NodeSnapshot): string | undefined {
   if (!failure) return undefined;
   const hint = failure.reason === 'refused' ? `. ${credentialsHint('node')}` : '';
-  return `the master ${formatAddress(address)} cannot be queried: ${failure.message.replace(/\.$/, '')}${hint}`;
+  return `the master ${formatAddress(address)} cannot be queried: ${withoutPeriod(failure.message)}${hint}`;
 }
 
 /**

@@ -18,6 +18,7 @@ describe('formatting helpers', () => {
     [list(['a', 'b', 'c']), 'a, b and c'],
     [sentence('node a is gone'), 'Node a is gone.'],
     [sentence('Gone.'), 'Gone.'],
+    [failureReason({ message: 'It uses TLS. Set --node-tls.' }), 'It uses TLS. Set --node-tls'],
     [
       failureReason({ message: 'node 10.0.0.1:6379 cannot be reached: connect ECONNREFUSED 10.0.0.1:6379' }),
       'connect ECONNREFUSED',

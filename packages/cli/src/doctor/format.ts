@@ -16,9 +16,14 @@ export function list(items: readonly string[]): string {
 
 /** A failure's message without the server's address, for a sentence that already contains it. */
 export function failureReason(failure: { readonly message: string } | undefined): string {
-  return (failure?.message ?? '')
-    .replace(/^(sentinel|node) \S+ cannot be reached: (.*?)\.?$/is, '$2')
+  return withoutPeriod(failure?.message ?? '')
+    .replace(/^(sentinel|node) \S+ cannot be reached: /i, '')
     .replace(/ \S+:\d+$/, '');
+}
+
+/** Removes the final period of a message, so that it can be part of another sentence. */
+export function withoutPeriod(message: string): string {
+  return message.replace(/\.$/, '');
 }
 
 /** Turns a phrase into a sentence. */

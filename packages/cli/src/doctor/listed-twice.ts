@@ -14,3 +14,8 @@ export function listedTwice(rows: readonly Row[]): Row[][] {
   const identified = rows.filter((row) => runIdOf(row) !== '' && !hasFlag(row, 's_down'));
   return [...groupBy(identified, runIdOf).values()].filter((entries) => entries.length > 1);
 }
+
+/** The addresses under which the entries were added. Their `ip` can be equal if `announce-hostnames` has changed since. */
+export function listedNames(entries: readonly Row[]): string[] {
+  return entries.flatMap((row) => row.get('name') ?? []).toSorted();
+}

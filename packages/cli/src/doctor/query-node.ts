@@ -24,6 +24,7 @@ const parameters = [
   'repl-diskless-sync-delay',
   'repl-ping-replica-period',
   'repl-timeout',
+  'replica-announce-ip',
   'replica-priority',
   'replica-read-only',
   'save',

@@ -16,7 +16,7 @@ export const certificateName: Rule = {
           severity: rejected ? ('problem' as const) : ('warning' as const),
           what: rejected
             ? sentence(problem)
-            : `The certificate of ${nameOf(server)} does not match its address: ${problem}.`,
+            : sentence(`The certificate of ${nameOf(server)} does not match its address: ${problem}`),
           why: rejected
             ? 'Clients that verify certificates cannot connect to it, now or after a failover.'
             : 'Only clients that set the TLS servername can connect.',

@@ -39,6 +39,7 @@ import { noConfigFile } from './no-config-file.ts';
 import { failoverTimeout } from './failover-timeout.ts';
 import { downAfter } from './down-after.ts';
 import { paused } from './paused.ts';
+import { secondAddress } from './second-address.ts';
 import { secondName } from './second-name.ts';
 import { renamedCommands } from './renamed-commands.ts';
 import { writableReplica } from './writable-replica.ts';
@@ -50,6 +51,7 @@ export const rules: readonly Rule[] = [
   staleMaster,
   masterAddress,
   secondName,
+  secondAddress,
   nodeDown,
   falseAlarm,
   refusesWrites,

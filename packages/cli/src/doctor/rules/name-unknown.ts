@@ -8,7 +8,10 @@ export const nameUnknown: Rule = {
   summary: 'Sentinels that do not monitor this master.',
   check(snapshot) {
     const affected = snapshot.sentinels.filter(
-      (one) => isQueryable(one) && !one.masterAddress && one.deniedCommands.length === 0,
+      (one) =>
+        isQueryable(one) &&
+        !one.masterAddress &&
+        !one.deniedCommands.includes('SENTINEL GET-MASTER-ADDR-BY-NAME'),
     );
     const master = masterOf(snapshot);
     if (affected.length === 0) return [];

@@ -52,7 +52,7 @@ function newerThanMaster(snapshot: Snapshot, ahead: readonly NodeSnapshot[]): Fi
 }
 
 function isLinkDown(snapshot: Snapshot, node: NodeSnapshot): boolean {
-  if (!isQueryable(node))
+  if (!isQueryable(node) || node.deniedCommands.includes('INFO'))
     return (
       !isConnected(snapshot, node) &&
       viewsOf(snapshot, node).some((row) => row.get('master-link-status') === 'err')

@@ -1,0 +1,108 @@
+import { pauseOf } from '../pause/state.ts';
+import { list } from './format.ts';
+import { isFailingOver, masterState } from './master-state.ts';
+import {
+  addressesOf,
+  isConnected,
+  isDown,
+  isQueryable,
+  masterOf,
+  type NodeSnapshot,
+  replicasOf,
+  type Snapshot,
+} from './snapshot.ts';
+
+/** Something that a rule needs for its check. Returns a phrase that says what is missing, or `undefined`. */
+export type Evidence = (snapshot: Snapshot) => string | undefined;
+
+/** Tests for the content where possible, because a command can also be renamed, or unknown to an old server. */
+const nodeReplies: Readonly<Record<NodeQuery, (node: NodeSnapshot) => boolean>> = {
+  ROLE: ({ role }) => role !== undefined,
+  INFO: ({ info }) => info.size > 0,
+  'CONFIG GET': ({ config }) => config.size > 0,
+  'CLIENT LIST': ({ clientUsers }) => clientUsers.length > 0,
+  'COMMAND INFO': ({ deniedCommands }) => !deniedCommands.includes('COMMAND'),
+  'ACL GETUSER': ({ allowsAnonymous }) => allowsAnonymous !== undefined,
+  'ACL DRYRUN': ({ deniedCommands, info }) =>
+    !deniedCommands.includes('ACL DRYRUN') && Number.parseInt(info.get('redis_version') ?? '7', 10) >= 7,
+};
+
+type NodeQuery =
+  | 'ROLE'
+  | 'INFO'
+  | 'CONFIG GET'
+  | 'CLIENT LIST'
+  | 'COMMAND INFO'
+  | 'ACL GETUSER'
+  | 'ACL DRYRUN';
+type SentinelQuery = 'INFO' | `SENTINEL ${'MASTER' | 'REPLICAS' | 'SENTINELS' | 'CKQUORUM'}`;
+
+function evidence(missing: string, isPresent: (snapshot: Snapshot) => boolean): Evidence {
+  return (snapshot) => (isPresent(snapshot) ? undefined : missing);
+}
+
+function hasResult(node: NodeSnapshot | undefined, query: NodeQuery): boolean {
+  return node !== undefined && isQueryable(node) && nodeReplies[query](node);
+}
+
+export function fromSentinel(query: SentinelQuery): Evidence {
+  return evidence(`${query} failed on every sentinel`, ({ sentinels }) =>
+    sentinels.some((one) => isQueryable(one) && !one.deniedCommands.includes(query)),
+  );
+}
+
+export function fromNode(query: NodeQuery): Evidence {
+  return evidence(`${query} failed on every node`, ({ nodes }) =>
+    nodes.some((node) => hasResult(node, query)),
+  );
+}
+
+export function fromMaster(query: NodeQuery): Evidence {
+  return evidence(`${query} failed on the master`, (snapshot) => hasResult(masterOf(snapshot), query));
+}
+
+export function fromReplica(query: NodeQuery): Evidence {
+  return evidence(`no replica could be queried with ${query}`, (snapshot) =>
+    replicasOf(snapshot).some((node) => hasResult(node, query)),
+  );
+}
+
+export const queryableNode: Evidence = evidence('no node could be queried', ({ nodes }) =>
+  nodes.some(isQueryable),
+);
+
+/** A node that can be queried and has no certificate does not use TLS. */
+export const nodeCertificate: Evidence = evidence("no node's certificate could be read", ({ nodes }) =>
+  nodes.some((node) => isQueryable(node) || node.certificate !== undefined),
+);
+
+export const workingMaster: Evidence = evidence(
+  'the master is not known to work',
+  (snapshot) => masterState(snapshot) === 'healthy',
+);
+
+export const noFailover: Evidence = evidence(
+  'a failover is in progress',
+  (snapshot) => !isFailingOver(snapshot),
+);
+
+export const noPause: Evidence = evidence('the sentinels are paused', (snapshot) => !pauseOf(snapshot));
+
+export const listedReplica: Evidence = evidence(
+  'the sentinels report no replica',
+  (snapshot) => replicasOf(snapshot).length > 0,
+);
+
+export const onlineReplica: Evidence = evidence('the master lists no replica as online', (snapshot) =>
+  (masterOf(snapshot)?.replicas ?? []).some((row) => row.get('state') === 'online'),
+);
+
+/** Operators stop a node once `replica-link` passes, so the state of one replica is not enough. */
+export const everyLink: Evidence = (snapshot) => {
+  const running = replicasOf(snapshot).filter((node) => !isDown(snapshot, node));
+  if (running.length === 0) return 'no replica is known to be running';
+  const unknown = running.filter(
+    (node) => node.info.get('master_link_status') !== 'up' && !isConnected(snapshot, node),
+  );
+  return unknown.length > 0 ? `the replication link of ${list(addressesOf(unknown))} is unknown` : undefined;
+};

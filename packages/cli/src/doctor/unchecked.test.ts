@@ -1,0 +1,113 @@
+import { describe, expect, test } from 'vitest';
+import { brokenSnapshots, unreachable } from '../../test/broken-snapshots.ts';
+import {
+  healthySnapshot,
+  info,
+  nodes,
+  replicaRow,
+  row,
+  sentinels,
+  settings,
+} from '../../test/healthy-snapshot.ts';
+import { rules } from './rules/index.ts';
+import { runRules } from './run-rules.ts';
+import type { NodeSnapshot, SentinelSnapshot, Snapshot } from './snapshot.ts';
+import { requiredEvidence, requiringEvidence } from './unchecked.ts';
+
+const named = rules.map(requiringEvidence);
+const everyNode = (change: Partial<NodeSnapshot>): Partial<Snapshot> =>
+  nodes({ '10.0.0.1': change, '10.0.0.2': change, '10.0.0.3': change });
+const everySentinel = (change: Partial<SentinelSnapshot>): Partial<Snapshot> =>
+  sentinels({ 1: change, 2: change, 3: change });
+const withoutInfo = { info: row({}), replicas: [] };
+const dead = { ...withoutInfo, failure: unreachable };
+const markedDown = (ip: string) => replicaRow(ip, { flags: 's_down,slave' });
+
+test('every rule states what it needs', () => {
+  expect(Object.keys(requiredEvidence)).toEqual(rules.map(({ name }) => name));
+});
+
+test('a healthy deployment passes every named rule', () => {
+  expect(runRules(healthySnapshot(), named)).toEqual([]);
+});
+
+test.each<[string, Partial<Snapshot>, string | undefined]>([
+  ['replica-link', everyNode(withoutInfo), 'INFO failed on the master'],
+  ['replica-link', nodes({ '10.0.0.1': { role: 'replica' } }), 'the master is not known to work'],
+  ['replica-link', nodes({ '10.0.0.1': { replicas: [] } }), 'the master lists no replica as online'],
+  [
+    'replica-link',
+    nodes({ '10.0.0.1': { replicas: [] }, '10.0.0.2': withoutInfo }),
+    'the replication link of 10.0.0.2:6379 is unknown',
+  ],
+  [
+    'replica-link',
+    {
+      ...nodes({ '10.0.0.1': { replicas: [] }, '10.0.0.2': dead, '10.0.0.3': dead }),
+      ...everySentinel({ replicas: ['10.0.0.2', '10.0.0.3'].map(markedDown) }),
+    },
+    'no replica is known to be running',
+  ],
+  ['replica-link', nodes({ '10.0.0.2': withoutInfo }), undefined],
+  ['persistence', nodes({ '10.0.0.2': { config: row({}) } }), undefined],
+  [
+    'server-rights',
+    everyNode({ info: info('10.0.0.1', { redis_version: '6.2.14' }) }),
+    'ACL DRYRUN failed on every node',
+  ],
+  ['no-eligible-replica', settings({ flags: 'master,failover_in_progress' }), 'a failover is in progress'],
+  ['down-after', settings({ 'down-after-milliseconds': 1_800_500 }), 'the sentinels are paused'],
+  ['tilt', everyNode(dead), undefined],
+])('%s, case %#', (name, change, missing) => {
+  const found = runRules(healthySnapshot(change), named).filter(({ rule }) => rule === name);
+  const expected = missing === undefined ? [] : [`The rule ${name} could not be checked: ${missing}.`];
+  expect(found.map(({ what }) => what)).toEqual(expected);
+});
+
+describe('a fault that the doctor cannot see', () => {
+  const refused: Partial<NodeSnapshot> = {
+    ...{
+      ...withoutInfo,
+      config: row({}),
+      users: row({}),
+      clientUsers: [],
+      renamed: [],
+      missingPermissions: [],
+    },
+    ...{
+      role: undefined,
+      replicates: undefined,
+      certificate: undefined,
+      pingError: undefined,
+      writesPaused: false,
+    },
+    ...{
+      hasMasterAuth: undefined,
+      allowsAnonymous: undefined,
+      failure: { reason: 'refused', message: 'NOAUTH' },
+    },
+  };
+  const denied: Partial<SentinelSnapshot> = {
+    ...{ ...withoutInfo, master: row({}), peers: [], quorumError: undefined },
+    deniedCommands: [
+      'INFO',
+      'SENTINEL MASTER',
+      'SENTINEL REPLICAS',
+      'SENTINEL SENTINELS',
+      'SENTINEL CKQUORUM',
+    ],
+  };
+
+  const faults = brokenSnapshots.filter(([, , expected]) => expected.length > 0);
+
+  test.each(faults)('does not pass its rule: %s', (_, change, expected) => {
+    const broken = healthySnapshot(change);
+    const snapshot = {
+      ...broken,
+      nodes: broken.nodes.slice(0, 1).map((node) => ({ ...node, ...refused })),
+      sentinels: broken.sentinels.map((sentinel) => ({ ...sentinel, ...denied })),
+    };
+    const detecting = named.filter(({ name }) => expected.some((title) => title.endsWith(` ${name}`)));
+    expect(detecting.filter((rule) => rule.check(snapshot).length === 0)).toEqual([]);
+  });
+});
