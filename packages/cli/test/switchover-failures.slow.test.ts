@@ -139,6 +139,7 @@ describe.concurrent('a switchover with failures', () => {
     const rolledBack = await as('closed');
     expect(rolledBack.exitCode).toBe(1);
     expect(rolledBack.stdout).toMatch(/✗ pause writes[^\n]+NOPERM[^]*Rolled back/);
+    expect(rolledBack.stdout).toContain('denied the lock');
     expect(rolledBack.stdout).not.toContain('secret');
     expect(await priorities(cluster)).toEqual([100, 100, 100]);
     expect(await master.role()).toBe('master');

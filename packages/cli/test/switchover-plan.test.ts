@@ -2,7 +2,15 @@ import { describe, expect, test } from 'vitest';
 import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/doctor/snapshot.ts';
 import { effectiveMaxPause } from '../src/switchover/pause.ts';
 import { decide, type Plan, type SwitchoverOptions } from '../src/switchover/plan.ts';
-import { aNode, aSentinel, healthySnapshot, masterRow, replicaRow, row } from './healthy-snapshot.ts';
+import {
+  aNode,
+  aSentinel,
+  healthySnapshot,
+  masterRow,
+  replicaRow,
+  row,
+  withSecondAddress,
+} from './healthy-snapshot.ts';
 
 const options: SwitchoverOptions = { to: undefined, maxLagBytes: 1000, coordinated: false };
 const master = { host: '10.0.0.1', port: 6379 };
@@ -357,3 +365,27 @@ test.each([
     expect(effectiveMaxPause(wantedMs, downAfterMs)).toBe(expected);
   },
 );
+
+describe('a replica that is listed twice', () => {
+  const snapshot = surveyWith(healthy, all({ replicas: withSecondAddress() }));
+
+  test('is refused as the target', () => {
+    expect(decide(snapshot, { ...options, to: first })).toEqual({
+      kind: 'stop',
+      reasons: [expect.stringContaining('is listed as 10.0.0.2:6379 and redis-2:6379')],
+    });
+  });
+
+  test.each([second, undefined])('is deprioritized in a switchover to %j', (to) => {
+    expect(decide(snapshot, { ...options, to })).toMatchObject({
+      plan: { candidate: second, preferences: [{ address: first }] },
+    });
+  });
+});
+
+test.each(['SENTINEL MASTER', 'SENTINEL CKQUORUM'])('a denied %s is not a passed check', (command) => {
+  expect(decide(surveyWith(healthy, all({ deniedCommands: [command] })), options)).toEqual({
+    kind: 'stop',
+    reasons: [expect.stringContaining(command)],
+  });
+});

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
 import { verify } from '../src/switchover/verification.ts';
 
-test('a running full synchronization passes the verification, but a broken link does not', async () => {
+test('a running full synchronization passes the verification, but hides no other fault', async () => {
   await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
   const { name, sentinels } = cluster;
   const [candidate, old] = cluster.nodes;
@@ -26,6 +26,11 @@ test('a running full synchronization passes the verification, but a broken link 
   await eventually(async () =>
     expect(await verify(context)).toContain(`synchronization of ${old.address} is still running`),
   );
+
+  await cluster.sentinelCommand(0, 'SENTINEL', 'SET', name, 'quorum', 2);
+  await expect(verify(context)).rejects.toThrow('CKQUORUM fails');
+  await cluster.sentinelCommand(0, 'ACL', 'SETUSER', 'default', '-sentinel');
+  await expect(verify(context)).rejects.toThrow('no sentinel confirms');
 
   await old.command('CONFIG', 'SET', 'masterauth', 'wrong');
   await startFullSync();

@@ -34,25 +34,27 @@ export async function awaitAnnouncement(context: SwitchoverContext): Promise<str
   }
 }
 
-/** Throws if another failover has replaced the new master. Some sentinels may still report the old one. */
+/** Throws unless a sentinel reports the new master, and none reports a third node. Some may still report the old one. */
 export async function assertNotReplaced(context: SwitchoverContext): Promise<void> {
   const all = await Promise.all(context.sentinels.map((sentinel) => queryReportedMaster(sentinel, context)));
   if (all.includes('other') || (all.includes('old') && !all.includes('new')))
     throw new Error(`the sentinels have replaced ${context.candidate.label} in another failover`);
+  if (!all.includes('new'))
+    throw new Error(`no sentinel confirms that ${context.candidate.label} is the master`);
 }
 
 type ReportedMaster = 'new' | 'old' | 'other' | 'unreachable';
 
 async function queryReportedMaster(
   sentinel: ReconnectingConnection,
-  { plan }: SwitchoverContext,
+  { plan, candidate }: SwitchoverContext,
 ): Promise<ReportedMaster> {
   try {
     const reply = await sentinel.request('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', plan.name);
     const [host, port] = toStrings(reply);
     const reported = toAddress(host, port);
     if (!reported || sameAddress(reported, plan.master)) return 'old';
-    return sameAddress(reported, plan.candidate) ? 'new' : 'other';
+    return sameAddress(reported, candidate.address) ? 'new' : 'other';
   } catch {
     return 'unreachable';
   }

@@ -13,10 +13,10 @@ import { runSwitchover } from './run.ts';
 import { effectiveMaxPause, minPauseMs } from './pause.ts';
 import { decide, type Decision, type Plan, stop, type Stop } from './plan.ts';
 import { conclusion, planJson, planLines, progressLine, reportOf, stepLine } from './report.ts';
-import { recoveryHint } from './restart.ts';
+import { skippedDemotionHint } from './demotion.ts';
 import { findRenamed } from './renamed.ts';
 import { findMissingPermissions } from './permissions.ts';
-import { problemsOf } from './safety.ts';
+import { differingSettings, problemsOf } from './safety.ts';
 import { defaultLimits, SwitchoverContext } from './context.ts';
 
 interface Options {
@@ -101,9 +101,10 @@ async function preflight(
   const decision = decide(snapshot, { to, maxLagBytes, coordinated });
   if (decision.kind === 'stop') return decision;
   const { blockers, others } = problemsOf(snapshot);
+  const differences = differingSettings(snapshot, decision.plan.candidate);
   if (blockers.length > 0 && !force)
     return { ...stop(blockers.map(({ what, todo }) => `${what} ${todo}`)), isForceable: true };
-  for (const { what } of [...blockers, ...others]) output.note(`Warning: ${what}`);
+  for (const { what } of [...blockers, ...others, ...differences]) output.note(`Warning: ${what}`);
 
   const { servers } = deployment;
   const [renamed, forbidden] = await Promise.all([
@@ -154,7 +155,7 @@ async function execute(
   signal.removeEventListener('abort', noteInterrupt);
   const report = reportOf(plan, switchover.progress, steps);
   output.json(report);
-  const hint = switchover.progress.isDemotionSkipped ? recoveryHint(switchover) : undefined;
+  const hint = switchover.progress.isDemotionSkipped ? skippedDemotionHint(switchover) : undefined;
   output.text(`\n${hint ? `${output.colors.red('Unfinished:')} ${hint}` : conclusion(report, output)}`);
   if (report.verdict === 'switched') return exitCodes.ok;
   return report.verdict === 'rolled-back' && signal.aborted ? exitCodes.interrupted : exitCodes.failed;

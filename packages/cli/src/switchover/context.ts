@@ -1,4 +1,4 @@
-import type { Servers } from '@switchmaster/core';
+import type { NodeAddress, Servers } from '@switchmaster/core';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import type { DownAfterOverride, Plan, PriorityOverride } from './plan.ts';
 
@@ -34,6 +34,8 @@ export interface Progress {
   isDemotionSkipped?: boolean;
   /** The sentinels that were sent `SENTINEL FAILOVER`. */
   readonly leaders: ReconnectingConnection[];
+  /** A node that Sentinel has promoted instead of the candidate, or in a failover that someone else started. */
+  unplannedMaster?: NodeAddress;
   promotedAt?: number;
   demotedAt?: number;
   resumedAt?: number;
@@ -52,20 +54,22 @@ interface Connected {
 
 /** The connections and state that all steps of one switchover share. */
 export class SwitchoverContext implements Disposable {
+  readonly servers: Servers;
   readonly plan: Plan;
   readonly limits: Limits;
   readonly master: ReconnectingConnection;
-  readonly candidate: ReconnectingConnection;
   readonly sentinels: readonly ReconnectingConnection[];
   readonly priorityOverrides: readonly (PriorityOverride & Connected)[];
   readonly downAfterOverride: (DownAfterOverride & Connected) | undefined;
   readonly progress: Progress = { leaders: [] };
+  #candidate: ReconnectingConnection;
 
   constructor(servers: Servers, plan: Plan, limits: Limits) {
+    this.servers = servers;
     this.plan = plan;
     this.limits = limits;
     this.master = new ReconnectingConnection(servers, 'node', plan.master);
-    this.candidate = new ReconnectingConnection(servers, 'node', plan.candidate);
+    this.#candidate = new ReconnectingConnection(servers, 'node', plan.candidate);
     this.sentinels = plan.sentinels.map(
       (address) => new ReconnectingConnection(servers, 'sentinel', address),
     );
@@ -80,6 +84,10 @@ export class SwitchoverContext implements Disposable {
     };
   }
 
+  get candidate(): ReconnectingConnection {
+    return this.#candidate;
+  }
+
   get leader(): ReconnectingConnection {
     const [leader] = this.sentinels;
     if (!leader) throw new Error('no sentinel is reachable');
@@ -89,6 +97,14 @@ export class SwitchoverContext implements Disposable {
   /** If there is no promotion by this time, writes resume on the old master. */
   get pauseDeadline(): number {
     return (this.progress.pausedAt ?? performance.now()) + this.limits.maxPauseMs;
+  }
+
+  /** Makes the remaining steps use the node that Sentinel has promoted. */
+  replaceCandidate(address: NodeAddress): void {
+    this.#candidate.close();
+    this.#candidate = new ReconnectingConnection(this.servers, 'node', address);
+    this.progress.unplannedMaster = address;
+    this.progress.runId = undefined;
   }
 
   [Symbol.dispose](): void {

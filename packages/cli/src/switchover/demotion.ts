@@ -5,6 +5,8 @@ import { assertNoRestart, recoveryHint } from './restart.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
 import { FatalError, pollUntil } from './poll.ts';
+import { assertHasEveryWrite, backupHint } from './unplanned-promotion.ts';
+import { withoutPeriod } from '../doctor/format.ts';
 import type { NodeAddress } from '@switchmaster/core';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 
@@ -37,7 +39,7 @@ export async function demote(context: SwitchoverContext): Promise<string> {
   const { master, candidate, progress } = context;
   await sleep(Math.max(0, (progress.promotedAt ?? 0) + clientsLeaveMs - performance.now()));
   // In a coordinated failover, the old master has already demoted itself.
-  if (!context.plan.coordinated) await checkNewMaster(context);
+  if (!context.plan.coordinated || progress.unplannedMaster) await checkNewMaster(context);
   try {
     await demoteAndKillClients(master, candidate.address);
   } catch (error) {
@@ -50,9 +52,10 @@ export async function demote(context: SwitchoverContext): Promise<string> {
 /** A demoted master copies whatever the new one has. One that does not respond may be about to restart empty. */
 async function checkNewMaster(context: SwitchoverContext): Promise<void> {
   const { master, candidate, progress, plan } = context;
+  const assertHasData = progress.unplannedMaster ? assertHasEveryWrite : assertNoRestart;
   const startedAt = performance.now();
   const waitForReply = (ms: number): Promise<unknown> =>
-    pollUntil(() => assertNoRestart(context), {
+    pollUntil(() => assertHasData(context), {
       deadline: startedAt + ms,
       intervalMs: 20,
       what: candidate.label,
@@ -68,8 +71,14 @@ async function checkNewMaster(context: SwitchoverContext): Promise<void> {
     });
   } catch (error) {
     progress.isDemotionSkipped = true;
-    throw new Error(`${(error as Error).message}. ${recoveryHint(context)}`, { cause: error });
+    throw new Error(`${withoutPeriod((error as Error).message)}. ${skippedDemotionHint(context)}`, {
+      cause: error,
+    });
   }
+}
+
+export function skippedDemotionHint(context: SwitchoverContext): string {
+  return context.progress.unplannedMaster ? backupHint(context) : recoveryHint(context);
 }
 
 /** If this process cannot demote the old master, the sentinels demote it when the write pause expires. */

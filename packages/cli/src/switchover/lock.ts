@@ -10,23 +10,26 @@ import type { SwitchoverContext } from './context.ts';
 const lockName = 'switchmaster-switchover';
 
 export async function lockMaster({ master, plan }: SwitchoverContext): Promise<string> {
-  await acquireLock(master);
-  if ((await queryRole(master)).kind === 'master') return `no other switchover is running on ${master.label}`;
+  const detail = (await acquireLock(master))
+    ? `no other switchover is running on ${master.label}`
+    : `${master.label} denied the lock, so another switchover would not be detected`;
+  if ((await queryRole(master)).kind === 'master') return detail;
   throw new Error(`${master.label} is no longer the master of ${plan.name}`);
 }
 
 /** Checks and takes the lock in one transaction, so only one of two simultaneous switchovers gets it. */
-export async function acquireLock(master: ReconnectingConnection): Promise<void> {
+export async function acquireLock(master: ReconnectingConnection): Promise<boolean> {
   try {
-    if ((await master.request('CLIENT', 'GETNAME')) === lockName) return;
+    if ((await master.request('CLIENT', 'GETNAME')) === lockName) return true;
     const [others] = await master.transaction(['CLIENT', 'LIST'], ['CLIENT', 'SETNAME', lockName]);
     const holder = holderIn(others);
-    if (holder === undefined) return;
+    if (holder === undefined) return true;
     await master.request('CLIENT', 'SETNAME', '');
     throw new Error(`another switchover is in progress, started from ${holder}`);
   } catch (error) {
     // If the ACL forbids these commands, continue without a lock.
     if (!(error instanceof ReplyError)) throw error;
+    return false;
   }
 }
 

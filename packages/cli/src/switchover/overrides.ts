@@ -1,4 +1,5 @@
 import { formatAddress, ReplyError } from '@switchmaster/core';
+import { withoutPeriod } from '../doctor/format.ts';
 import { isRowOf } from '../doctor/snapshot.ts';
 import { currentDownAfter, overrideDownAfter, queryMaster, setDownAfter } from '../pause/down-after.ts';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
@@ -45,7 +46,9 @@ export async function restoreSettings(context: SwitchoverContext): Promise<strin
   const { priorityOverrides, downAfterOverride, progress, plan } = context;
   const failures: string[] = [];
   const attempt = async (what: string, change: () => Promise<void>): Promise<void> => {
-    await change().catch((error: unknown) => failures.push(`${what}: ${(error as Error).message}`));
+    await change().catch((error: unknown) =>
+      failures.push(`${what}: ${withoutPeriod((error as Error).message)}`),
+    );
   };
   for (const { connection, before } of priorityOverrides) {
     await attempt(`replica-priority ${before} on ${connection.label}`, async () => {
@@ -94,7 +97,7 @@ function rethrowAs(prefix: string): (cause: unknown) => never {
   return (cause) => {
     throw cause instanceof ReplyError
       ? new Error(
-          `${prefix}: ${cause.message.replace(/\.$/, '')}. Run "switchmaster doctor" to check the server and the ACL permissions`,
+          `${prefix}: ${withoutPeriod(cause.message)}. Run "switchmaster doctor" to check the server and the ACL permissions`,
           { cause },
         )
       : cause;

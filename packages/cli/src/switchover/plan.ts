@@ -22,6 +22,7 @@ import { toNumber } from '../replies.ts';
 import { canCoordinate, canLead, minDownAfter, isSameAddress } from './capabilities.ts';
 import { demotesAfterPause, temporaryDownAfterMs, deprioritize } from './temporary-settings.ts';
 import { preflightBlockers } from './preflight.ts';
+import { secondAddressProblem } from './second-address.ts';
 
 export interface SwitchoverOptions {
   /** The replica to promote. Default: the one that Sentinel would choose. */
@@ -155,7 +156,8 @@ function problemOf(
   if (!monitoringSentinels(snapshot).some((sentinel) => canLead(sentinel) && canPromote(sentinel, replica))) {
     return 'is not eligible for promotion according to the sentinels; see SENTINEL REPLICAS';
   }
-  return undefined;
+  const views = snapshot.sentinels.map(({ replicas }) => replicas);
+  return secondAddressProblem(views, replica.address);
 }
 
 function bestOf(replicas: readonly NodeSnapshot[]): NodeSnapshot | undefined {

@@ -7,6 +7,7 @@ import {
   otherNames,
 } from '../doctor/snapshot.ts';
 import { describeMasterFailure } from '../doctor/connection-failure.ts';
+import { withoutPeriod } from '../doctor/format.ts';
 import { quote } from '../quote.ts';
 import { leftoverSettings } from '../repair/fixes.ts';
 import { canCoordinate, canLead, minDownAfter, isSameAddress } from './capabilities.ts';
@@ -22,6 +23,7 @@ const coordinatedMs = 3000;
 export function preflightBlockers(snapshot: Snapshot, master: NodeSnapshot, coordinated: boolean): string[] {
   return [
     ...checkSentinels(snapshot, master),
+    ...checkDeniedQueries(snapshot),
     ...checkOtherSwitchover(snapshot),
     ...checkOtherNames(snapshot),
     ...(coordinated ? checkCoordination(snapshot) : []),
@@ -50,10 +52,20 @@ function checkSentinels(snapshot: Snapshot, master: NodeSnapshot): string[] {
   } else if (!reachable.some(canLead)) {
     const quorumError = reachable.find((one) => one.quorumError !== undefined)?.quorumError;
     reasons.push(
-      `no sentinel can lead a failover: ${quorumError ?? 'all of them are in TILT mode'}. Run "switchmaster doctor" for details`,
+      `no sentinel can lead a failover: ${withoutPeriod(quorumError ?? 'all of them are in TILT mode')}. Run "switchmaster doctor" for details`,
     );
   }
   return reasons;
+}
+
+/** Without these replies, a running failover or a missing quorum would go unnoticed, and the last step would fail. */
+function checkDeniedQueries(snapshot: Snapshot): string[] {
+  const sentinels = monitoringSentinels(snapshot);
+  return ['SENTINEL MASTER', 'SENTINEL CKQUORUM']
+    .filter((command) => sentinels.every(({ deniedCommands }) => deniedCommands.includes(command)))
+    .map(
+      (command) => `the user lacks the ACL permission for ${command} on the sentinels. Grant it +sentinel`,
+    );
 }
 
 /** Two concurrent switchovers would overwrite each other's settings. */

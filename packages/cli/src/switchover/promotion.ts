@@ -1,12 +1,13 @@
-import { ReplyError } from '@switchmaster/core';
+import { formatAddress, type NodeAddress, ReplyError, sameAddress } from '@switchmaster/core';
 import { hasFlag } from '../doctor/snapshot.ts';
 import { escapeGlob } from '../quote.ts';
 import { toRow } from '../replies.ts';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { catchUp, failoverMs, extendPause } from './pause.ts';
-import { queryRole } from './role.ts';
+import { isMaster, queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
 import { FatalError, pollUntil } from './poll.ts';
+import { findPromoted, promotedBy } from './unplanned-promotion.ts';
 
 /**
  * Starts the failover and extends the write pause at the same moment. If the two commands were sent one after the
@@ -59,7 +60,9 @@ export async function awaitPromotion(context: SwitchoverContext): Promise<string
     if (performance.now() - checkedLeaderAt < 200) return undefined;
     checkedLeaderAt = performance.now();
     if (await leadsFailover(leader, plan.name)) return undefined;
-    throw new FatalError(`sentinel ${leader.label} aborted the failover`);
+    throw new FatalError(
+      `sentinel ${leader.label} ended the failover, but ${candidate.label} is not a master`,
+    );
   };
   await pollUntil(isPromoted, { deadline: pauseDeadline, intervalMs: 5, what: 'the promotion' });
   progress.promotedAt = performance.now();
@@ -72,28 +75,47 @@ export interface Promoted {
   readonly detail: string;
 }
 
-/**
- * Aborts the failover with `SENTINEL RESET`. Otherwise the sentinel might still promote the candidate minutes
- * later.
- */
+/** Aborts the failover, unless a node has been promoted. The old master must then not accept writes again. */
 export async function abortFailover(context: SwitchoverContext): Promise<string | Promoted> {
-  const { candidate, plan, progress } = context;
-  if (progress.promotedAt === undefined && (await isMaster(candidate))) return promotedAfterAll(context);
-  for (const leader of progress.leaders) {
-    if (!(await leadsFailover(leader, plan.name))) continue;
-    await leader.request('SENTINEL', 'RESET', escapeGlob(plan.name));
-  }
-  if (plan.coordinated && progress.leaders.length > 0) {
-    await abortOnMaster(context);
-    if (progress.promotedAt === undefined && (await isMaster(candidate))) return promotedAfterAll(context);
-  }
-  const leaders = progress.leaders.map(({ label }) => label).join(', ');
+  const [abort] = await Promise.allSettled([abortUnlessPromoted(context)]);
+  const promoted = (abort.status === 'fulfilled' ? abort.value : undefined) ?? (await findPromoted(context));
+  if (promoted) return await continueWith(promoted, context);
+  if (abort.status === 'rejected') throw abort.reason;
+  const leaders = context.progress.leaders.map(({ label }) => label).join(', ');
   return leaders === '' ? 'no failover was started' : `no failover is in progress on ${leaders}`;
 }
 
-function promotedAfterAll({ candidate, progress }: SwitchoverContext): Promoted {
-  progress.promotedAt = performance.now();
-  return { outcome: 'promoted', detail: `${candidate.label} was promoted in the meantime` };
+/**
+ * Aborts with `SENTINEL RESET`. Otherwise the sentinel might still promote the candidate minutes later. Returns the
+ * promoted node if it is too late.
+ */
+async function abortUnlessPromoted(context: SwitchoverContext): Promise<NodeAddress | undefined> {
+  const { candidate, plan, progress } = context;
+  if (progress.leaders.length === 0) return undefined;
+  const isPromotedLate = async (): Promise<boolean> =>
+    progress.promotedAt === undefined && (await isMaster(candidate));
+  if (await isPromotedLate()) return candidate.address;
+  for (const leader of progress.leaders) {
+    const promoted = await promotedBy(leader, context);
+    if (promoted) return promoted;
+    if (await leadsFailover(leader, plan.name))
+      await leader.request('SENTINEL', 'RESET', escapeGlob(plan.name));
+  }
+  if (!plan.coordinated) return undefined;
+  await abortOnMaster(context);
+  return (await isPromotedLate()) ? candidate.address : undefined;
+}
+
+async function continueWith(promoted: NodeAddress, context: SwitchoverContext): Promise<Promoted> {
+  const { candidate, progress } = context;
+  const isCandidate = sameAddress(promoted, candidate.address);
+  const isOwnFailover = progress.leaders.length > 0;
+  progress.promotedAt ??= performance.now();
+  if (!isCandidate || !isOwnFailover) context.replaceCandidate(promoted);
+  // The pause may still be a short lease. An error must not fail this step, because a rollback would follow.
+  if (!isOwnFailover) await extendPause(context).catch(() => {});
+  const how = isCandidate ? 'in the meantime' : `instead of ${candidate.label}`;
+  return { outcome: 'promoted', detail: `${formatAddress(promoted)} was promoted ${how}` };
 }
 
 /** A master keeps trying a coordinated failover even after the sentinel has aborted it. */
@@ -110,14 +132,6 @@ export async function rollback({ candidate, plan, progress }: SwitchoverContext)
   await candidate.request('REPLICAOF', host, port);
   delete progress.promotedAt;
   return `${candidate.label} is a replica again`;
-}
-
-async function isMaster(connection: ReconnectingConnection): Promise<boolean> {
-  try {
-    return (await queryRole(connection)).kind === 'master';
-  } catch {
-    return false;
-  }
 }
 
 export async function leadsFailover(sentinel: ReconnectingConnection, name: string): Promise<boolean> {

@@ -27,7 +27,7 @@ export function reportOf(
   return {
     verdict: verdictOf(steps),
     from: formatAddress(master),
-    to: formatAddress(candidate),
+    to: formatAddress(progress.unplannedMaster ?? candidate),
     pausedMs: pausedAt === undefined || endedAt === undefined ? undefined : Math.round(endedAt - pausedAt),
     steps,
   };

@@ -19,6 +19,15 @@ export async function queryRole(connection: ReconnectingConnection): Promise<Rol
   return parseRole(await connection.request('ROLE'), connection.label);
 }
 
+/** Returns `false` if the node cannot be queried. */
+export async function isMaster(connection: ReconnectingConnection): Promise<boolean> {
+  try {
+    return (await queryRole(connection)).kind === 'master';
+  } catch {
+    return false;
+  }
+}
+
 export function parseRole(reply: Reply, label: string): Role {
   const [kind, ...rest] = toStrings(reply);
   if (kind === 'master') return { kind, offset: toOffset(rest[0]) };

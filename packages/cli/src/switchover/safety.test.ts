@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { healthySnapshot } from '../../test/healthy-snapshot.ts';
+import { config, healthySnapshot, nodes } from '../../test/healthy-snapshot.ts';
 import { brokenSnapshots } from '../../test/broken-snapshots.ts';
-import { problemsOf } from './safety.ts';
+import { differingSettings, problemsOf } from './safety.ts';
 
 const blocking = [
   'stale-master',
@@ -21,11 +21,12 @@ const blocking = [
   'min-replicas',
   'failover-timeout',
 ];
-/** These do not affect a failover, or the plan prefers a sentinel that does not have them. */
+/** These do not affect a failover, or the plan prefers a sentinel or replica that does not have them. */
 const harmless = [
   'no-eligible-replica',
   'down-after',
   'second-name',
+  'second-address',
   'name-unknown',
   'refuses-writes',
   'sentinel-count',
@@ -55,4 +56,12 @@ describe('doctor problems that block a switchover', () => {
     const known = new Set(rows.flatMap(([, , problems]) => problems));
     expect([...blocking, ...harmless].toSorted()).toEqual([...known].toSorted());
   });
+});
+
+it.each([
+  ['10.0.0.2', [expect.stringContaining('maxmemory')]],
+  ['10.0.0.3', []],
+])('warns only of the settings of the candidate %s', (host, expected) => {
+  const snapshot = healthySnapshot(nodes({ '10.0.0.2': { config: config({ maxmemory: 3_000_000 }) } }));
+  expect(differingSettings(snapshot, { host, port: 6379 }).map(({ what }) => what)).toEqual(expected);
 });

@@ -1,3 +1,5 @@
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { nodeSettings } from '../doctor/rules/node-settings.ts';
 import { type Diagnosis, runRules } from '../doctor/run-rules.ts';
 import type { Snapshot } from '../doctor/snapshot.ts';
 
@@ -36,4 +38,9 @@ export function problemsOf(snapshot: Snapshot): Problems {
     blockers: problems.filter(isBlocker),
     others: problems.filter((problem) => !isBlocker(problem)),
   };
+}
+
+/** The doctor's warnings about settings, such as `maxmemory`, that change for the clients when the candidate is promoted. */
+export function differingSettings(snapshot: Snapshot, candidate: NodeAddress): Diagnosis[] {
+  return runRules(snapshot, [nodeSettings]).filter(({ about }) => about.includes(formatAddress(candidate)));
 }

@@ -40,13 +40,13 @@ const rows: readonly Row[] = [
   [
     'the replica does not catch up',
     { 'catch-up': 'failed' },
-    [...upToPause, 'catch-up', 'resume', 'restore'],
+    [...upToPause, 'catch-up', 'call-off', 'resume', 'restore'],
     'rolled-back',
   ],
   [
     'the pause cannot be lifted',
     { 'catch-up': 'failed', resume: 'failed' },
-    [...upToPause, 'catch-up', 'resume', 'restore'],
+    [...upToPause, 'catch-up', 'call-off', 'resume', 'restore'],
     'unfinished',
   ],
   [
@@ -71,6 +71,18 @@ const rows: readonly Row[] = [
     'the promotion happens just before the abort',
     { 'await-promotion': 'failed', 'call-off': 'promoted' },
     [...upToPromotion, 'call-off', 'await-announcement', 'demote', 'resume', 'restore', 'verify'],
+    'switched-with-trouble',
+  ],
+  [
+    'another failover replaces the master during the pause',
+    { 'catch-up': 'failed', 'call-off': 'promoted' },
+    [...upToPause, 'catch-up', 'call-off', 'await-announcement', 'demote', 'resume', 'restore', 'verify'],
+    'switched-with-trouble',
+  ],
+  [
+    'the sentinels announce another node',
+    { 'await-announcement': 'failed', 'call-off': 'promoted' },
+    [...upToPromotion, 'await-announcement', 'call-off', 'demote', 'resume', 'restore', 'verify'],
     'switched-with-trouble',
   ],
   [

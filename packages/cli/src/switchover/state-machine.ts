@@ -15,7 +15,8 @@
  * - `restore`: restore the temporary settings.
  * - `verify`: check replication and the sentinels.
  *
- * Only a rollback runs `call-off` (abort the failover) and `take-back` (undo the promotion).
+ * Only a rollback runs `call-off` (abort the failover, and check that no node was promoted) and `take-back`
+ * (undo the promotion).
  */
 export type Action =
   | 'claim'
@@ -33,7 +34,7 @@ export type Action =
   | 'call-off'
   | 'take-back';
 
-/** `promoted` means that the promotion happened before the failover could be aborted. */
+/** `promoted` means that the candidate or another node was promoted before the failover could be aborted. */
 export type Outcome = 'done' | 'failed' | 'promoted';
 
 export interface Attempt {
@@ -82,17 +83,25 @@ const cleanupActions: ReadonlySet<Action> = new Set(['call-off', 'take-back', 'r
 function remainingPath(history: History): readonly Action[] {
   if (!history.some(({ outcome }) => outcome === 'failed')) return forward;
   if (isPromoted(history)) return completionPath(history);
-  if (tried(history, 'fail-over')) return ['call-off', ...rollbackPath(history)];
+  if (ended(history, 'pause', 'done')) return ['call-off', ...rollbackPath(history)];
   return rollbackPath(history);
 }
 
 function completionPath(history: History): readonly Action[] {
   // No sentinel reports the promoted replica, so it goes back to replicating the old master, which has every
   // write.
-  if (ended(history, 'await-announcement', 'failed')) return ['call-off', 'take-back', 'resume', 'restore'];
+  if (isUnannounced(history)) return ['call-off', 'take-back', 'resume', 'restore'];
   // Writes stay paused until the old master is demoted.
   if (ended(history, 'demote', 'failed')) return ['restore', 'verify'];
   return ['await-announcement', 'demote', 'resume', 'restore', 'verify'];
+}
+
+/** After the wait for the announcement has failed, `call-off` can still find that the sentinels report a new master. */
+function isUnannounced(history: History): boolean {
+  const last = history.findLast(
+    ({ action, outcome }) => action === 'await-announcement' || outcome === 'promoted',
+  );
+  return last?.outcome === 'failed';
 }
 
 function rollbackPath(history: History): readonly Action[] {

@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { withoutPeriod } from '../doctor/format.ts';
 import { isRowOf } from '../doctor/snapshot.ts';
 import { toNumber, toRows } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
+import { secondAddressProblem } from './second-address.ts';
 
 /**
  * During a failover, the leader polls the candidate's `INFO` once a second, and learns of the promotion that way. The
@@ -25,11 +27,21 @@ const coordinated = {
   detail: 'the leading sentinel will poll the replica in a second',
 };
 
+export async function awaitBestTiming(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
+  const { leader, candidate, plan } = context;
+  const detail = await awaitLeaderPoll(context, signal);
+  // A former master gets its second address up to ten seconds after its demotion, so the plan may have missed it.
+  const replicas = toRows(await leader.request('SENTINEL', 'REPLICAS', plan.name));
+  const problem = secondAddressProblem([replicas], candidate.address);
+  if (problem !== undefined) throw new Error(`${candidate.label} ${problem}`);
+  return detail;
+}
+
 /**
  * Waits for the point in the leader's polling cycle that keeps the write pause shortest. A timeout is only an
  * error if a sentinel would undo the promotion.
  */
-export async function awaitBestTiming(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
+async function awaitLeaderPoll(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
   const deadline = performance.now() + context.limits.timingMs;
   const what = 'the next poll of the leading sentinel';
   const { bestAgeMs, latestAgeMs, detail } = context.plan.coordinated ? coordinated : ordinary;
@@ -53,7 +65,7 @@ export async function awaitBestTiming(context: SwitchoverContext, signal: AbortS
         },
       );
     }
-    return `${(error as Error).message}; writes will be paused for about a second`;
+    return `${withoutPeriod((error as Error).message)}; writes will be paused for about a second`;
   }
 }
 

@@ -21,6 +21,8 @@ export async function verify(context: SwitchoverContext): Promise<string> {
     const syncing =
       error instanceof PollTimeoutError ? await replicasInFullSync(context).catch(() => []) : [];
     if (syncing.length === 0) throw error;
+    await assertNotReplaced(context);
+    await assertQuorum(context);
     return `a full synchronization of ${list(syncing)} is still running; wait for it before you stop a node`;
   }
 }
@@ -43,7 +45,7 @@ async function awaitCompletion(context: SwitchoverContext): Promise<string> {
   await waitFor(`${master.label} to replicate ${candidate.label}`, async () => {
     const role = await queryRole(master);
     const replicatesNewMaster =
-      role.kind === 'replica' && role.of !== undefined && sameAddress(role.of, plan.candidate);
+      role.kind === 'replica' && role.of !== undefined && sameAddress(role.of, candidate.address);
     return replicatesNewMaster && role.isLinkUp;
   });
   await whileDetectingDownReplicas(context, async (detectionMs) => {
@@ -57,6 +59,14 @@ async function awaitCompletion(context: SwitchoverContext): Promise<string> {
   });
   await assertNotReplaced(context);
   return `${master.label} replicates ${candidate.label}, and the sentinels can fail over again`;
+}
+
+async function assertQuorum({ sentinels, plan }: SwitchoverContext): Promise<void> {
+  const replies = await Promise.allSettled(
+    sentinels.map((one) => one.request('SENTINEL', 'CKQUORUM', plan.name)),
+  );
+  if (replies.every(({ status }) => status === 'rejected'))
+    throw new Error('SENTINEL CKQUORUM fails on every sentinel, so they may be unable to fail over again');
 }
 
 async function queryReadiness(
@@ -73,10 +83,11 @@ async function queryReadiness(
 }
 
 /** The replicas that the new master is synchronizing. Empty if the old master is not connected to it. */
-async function replicasInFullSync({ master, candidate, plan }: SwitchoverContext): Promise<string[]> {
+async function replicasInFullSync({ master, candidate }: SwitchoverContext): Promise<string[]> {
   const info = parseInfo(await candidate.request('INFO', 'replication'));
   const old = await queryRole(master);
-  const isFollowing = old.kind === 'replica' && old.of !== undefined && sameAddress(old.of, plan.candidate);
+  const isFollowing =
+    old.kind === 'replica' && old.of !== undefined && sameAddress(old.of, candidate.address);
   if (info.get('role') !== 'master' || !isFollowing) return [];
   const rows = [...info].filter(([field]) => /^slave\d+$/.test(field)).map(([, value]) => parseFields(value));
   // A replica that is loading the snapshot is listed as online, but has not acknowledged an offset yet.

@@ -1,0 +1,21 @@
+import type { NodeAddress } from '@switchmaster/core';
+import { list } from '../doctor/format.ts';
+import { listedNames, listedTwice } from '../doctor/listed-twice.ts';
+import { isRowOf } from '../doctor/snapshot.ts';
+import type { Row } from '../replies.ts';
+
+/**
+ * Why a replica must not be promoted, if a sentinel lists it twice.
+ *
+ * @param views Each sentinel's reply to `SENTINEL REPLICAS`.
+ */
+export function secondAddressProblem(
+  views: readonly (readonly Row[])[],
+  replica: NodeAddress,
+): string | undefined {
+  const entries = views
+    .flatMap((rows) => listedTwice(rows))
+    .find((rows) => rows.some((row) => isRowOf(row, replica)));
+  if (!entries) return undefined;
+  return `is listed as ${list(listedNames(entries))}, so Sentinel would make it a replica of itself. Run "switchmaster doctor --rule second-address"`;
+}
