@@ -1,4 +1,3 @@
-// This commit added members, but no exported name.
 import type { CacheClient } from '@switchmaster/cache-manager';
 import type { FailoverStream } from '@switchmaster/core';
 

@@ -24,6 +24,10 @@ test('drivers carry the type of their client', () => {
 
 /* oxlint-disable typescript/no-deprecated -- the aliases are under test */
 test('the deprecated names are aliases', () => {
+  expectTypeOf(ioredis()).toEqualTypeOf<ClientRecipe<Redis>>();
+  expectTypeOf(ioredis({ client: Valkey })).toEqualTypeOf<ClientRecipe<Valkey>>();
+  expectTypeOf(nodeRedis()).toEqualTypeOf<ClientRecipe<RedisClientType>>();
+  expectTypeOf(nodeRedisPool()).toEqualTypeOf<ClientRecipe<RedisClientPoolType>>();
   expectTypeOf<ClientRecipe<Redis>>().toEqualTypeOf<ClientDriver<Redis>>();
   expectTypeOf<SwitchmasterOptionsAnywhere>().toEqualTypeOf<SwitchmasterConnectionOptions>();
 });

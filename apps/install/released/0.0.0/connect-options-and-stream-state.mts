@@ -1,4 +1,4 @@
-// Programs that use the exported types in annotations. This commit added members, but no exported name.
+// Programs that use the exported types in annotations.
 import type { ConnectOptions, DurableOptions, FailoverStream, ServerOptions } from '@switchmaster/core';
 
 export const codes: string[] = [];

@@ -1,4 +1,3 @@
-// This commit added members, but no exported name.
 import { createLegacyStore, createStore, type CacheClient, type StoreOptions } from '@switchmaster/cache-manager';
 
 declare const options: StoreOptions;

@@ -1,4 +1,4 @@
-// Programs that use the new types in annotations, and a registry that is not prom-client's.
+// Programs that use the exported types in annotations, and a registry that is not prom-client's.
 import { Registry } from '@prometheus-io/client';
 import { createStore, type Keyv } from '@switchmaster/cache-manager';
 import { createResolver, type ConnectAttempt, type ConnectRole, type HoldOptions } from '@switchmaster/core';
