@@ -35,9 +35,11 @@ const changeChannels = [
   '+reboot',
 ];
 
+export const switchChannel = '+switch-master';
+
 /** The channels to subscribe to, as named in Redis's `sentinel.c`. The CLI has its own list, in `watch/event.ts`. */
 export const CHANNELS: readonly string[] = [
-  '+switch-master',
+  switchChannel,
   '+try-failover',
   ...stageOfChannel.keys(),
   ...abortChannels,
@@ -47,7 +49,7 @@ export const CHANNELS: readonly string[] = [
 /** Parses an event into a master name and a notice. Returns `undefined` if the payload has an unknown format. */
 export function parseNotice(channel: string, payload: string): [name: string, notice: Notice] | undefined {
   const fields = payload.split(' ');
-  if (channel === '+switch-master') return parseSwitch(fields);
+  if (channel === switchChannel) return parseSwitch(fields);
   const subject = parseEventSubject(fields);
   if (subject === undefined) return undefined;
   const stage = stageOfChannel.get(channel);
