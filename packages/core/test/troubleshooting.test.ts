@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { loopback } from '@switchmaster/test-support/loopbacks';
+import { allowWarning } from '@switchmaster/test-support/warnings';
 import {
   eventually,
   startCluster,
@@ -45,6 +46,7 @@ const causes: Readonly<Record<string, (pattern: RegExp) => Promise<void>>> = {
       pattern,
     ),
   'denied …: NOPERM': async (pattern) => {
+    allowWarning(/denied SUBSCRIBE/);
     await cluster.sentinelHandles[0]?.command('ACL', 'SETUSER', 'limited', 'on', '>secret');
     const sentinel = { username: 'limited', password: 'secret' };
     await expectDiagnosis({ name, sentinels: cluster.sentinels, sentinel }, pattern);

@@ -1,5 +1,6 @@
+import { hasSubscribers } from 'node:diagnostics_channel';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { preloadSettings } from './preload.ts';
+import { logRestrictions, preloadSettings } from './preload.ts';
 
 test('hooks from two copies of the package print a line once', async () => {
   vi.resetModules();
@@ -19,4 +20,11 @@ test("the check at exit does not throw if the library's files have been removed"
   preloadSettings().patchUnseen(['ioredis'], patchLoaded.mockReturnValueOnce(false));
   expect(once.mock.lastCall?.[1]).not.toThrow();
   expect(patchLoaded).toHaveBeenCalledTimes(2);
+});
+
+test('a quiet hook does not subscribe to restrictions, which would suppress their warning', () => {
+  vi.stubEnv('SWITCHMASTER_REGISTER', 'quiet');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  logRestrictions(preloadSettings().log);
+  expect(hasSubscribers('switchmaster:restricted')).toBe(false);
 });

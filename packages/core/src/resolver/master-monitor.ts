@@ -166,10 +166,10 @@ export class MasterMonitor {
     this.#subscribers.add(subscriber);
     if (this.#hold) subscriber.notifyFollowers(this.#hold);
     const known = this.#lastSwitch;
-    if (known)
-      microtask(() =>
-        this.#subscribers.replay(subscriber, known, this.#snapshot, this.#topology.restrictions),
-      );
+    const { restrictions } = this.#topology;
+    if (known) microtask(() => this.#subscribers.replay(subscriber, known, this.#snapshot, restrictions));
+    else if (restrictions.length > 0)
+      microtask(() => this.#subscribers.replayRestrictions(subscriber, this.#options.name, restrictions));
     return () => {
       this.#subscribers.delete(subscriber);
       if (this.#subscribers.size === 0) this.#close();

@@ -61,8 +61,7 @@ export class Subscribers {
   ): void {
     if (!this.#all.has(subscriber)) return;
     subscriber.emit('topology', snapshot);
-    for (const restriction of restrictions)
-      subscriber.emit('restricted', Object.freeze({ name, ...restriction, at: now() }));
+    this.replayRestrictions(subscriber, name, restrictions);
     const phases = Object.freeze({});
     subscriber.emit(
       'switch',
@@ -77,5 +76,12 @@ export class Subscribers {
         at: now(),
       }),
     );
+  }
+
+  /** Sentinels that are shared with another resolver can have denied a command before the master is known. */
+  replayRestrictions(subscriber: Subscriber, name: string, restrictions: readonly Restriction[]): void {
+    if (!this.#all.has(subscriber)) return;
+    for (const restriction of restrictions)
+      subscriber.emit('restricted', Object.freeze({ name, ...restriction, at: now() }));
   }
 }

@@ -41,3 +41,9 @@ test.each([
     ),
   ).toEqual(lines);
 });
+
+test('without a logger, nothing listens for restrictions, which would suppress their warning', () => {
+  const resolver = new EventEmitter();
+  logEvents(resolver as never, new RateLimitedLogger(undefined));
+  expect(resolver.listenerCount('restricted')).toBe(0);
+});

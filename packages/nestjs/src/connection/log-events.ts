@@ -35,6 +35,8 @@ const releaseCauses: Readonly<Record<ReleaseReason, string>> = {
 
 /** Logs a resolver's events. Returns a function that stops the logging. */
 export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => void {
+  // A listener that logs nothing would suppress the process warning about denied events.
+  if (!log.isEnabled) return () => {};
   const unsubscribe = [
     resolver.on('hold', ({ name, reason, master }) => {
       log.write(

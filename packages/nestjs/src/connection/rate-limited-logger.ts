@@ -27,6 +27,10 @@ export class RateLimitedLogger {
     this.#now = now;
   }
 
+  get isEnabled(): boolean {
+    return this.#logger !== undefined;
+  }
+
   /** Logs without a rate limit. */
   write(level: Level, message: string): void {
     this.#logger?.[level](message);

@@ -1,0 +1,44 @@
+import { hasSubscribers } from 'node:diagnostics_channel';
+import { addressKey } from '../address.ts';
+import { microtask } from '../clock.ts';
+import { shared } from '../cross-copy.ts';
+import { eventsCommand } from '../topology/replies/queries.ts';
+import type { RestrictedEvent } from '../topology/reporting/events.ts';
+import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
+
+/** An entry for each sentinel of each deployment that was reported, because resolvers can know different ones. */
+const reported = shared('denied-events', () => new Set<string>());
+
+/**
+ * Without the sentinels' events, a planned failover loses writes. This emits one process warning per deployment, unless
+ * a listener has received the `restricted` event.
+ */
+export function warnIfEventsDenied(
+  event: RestrictedEvent,
+  topology: TopologySnapshot,
+  hasListener: boolean,
+): void {
+  if (event.command !== eventsCommand || event.right === undefined) return;
+  if (hasListener || hasSubscribers('switchmaster:restricted')) markReported(topology);
+  // Another resolver that receives the same event may have a listener.
+  else microtask(() => warnOnce(event, topology));
+}
+
+function warnOnce({ name, message, right }: RestrictedEvent, topology: TopologySnapshot): void {
+  if (keysOf(topology).some((key) => reported.has(key))) return;
+  markReported(topology);
+  // The server checks the channels only once it allows the command.
+  const channels = right === '+subscribe' ? ' Unless it has all channels, grant `&+* &-*` too.' : '';
+  process.emitWarning(`A planned failover of '${name}' can lose writes. ${message}${channels}`, {
+    type: 'SwitchmasterWarning',
+    code: 'SWITCHMASTER_EVENTS_DENIED',
+  });
+}
+
+function markReported(topology: TopologySnapshot): void {
+  for (const key of keysOf(topology)) reported.add(key);
+}
+
+function keysOf({ name, sentinels }: TopologySnapshot): string[] {
+  return sentinels.map((sentinel) => `${name} ${addressKey(sentinel)}`);
+}
