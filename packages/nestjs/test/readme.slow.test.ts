@@ -216,7 +216,7 @@ test('the queue processes a job', async () => {
 
 test('after a crash, the producer times out, prints nothing, and adds its job later', async () => {
   const printed = vi.spyOn(console, 'error').mockReturnValue();
-  await using own = await startCluster({ replicas: 0, sentinels: 1 });
+  await using own = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 60_000 });
   const root = await run(rootModule, 'export { AppModule };', (code) => withSentinels(code, own.sentinels));
   const { exports } = await run('BullModule', 'export { Letters, QueueModule };', (code) =>
     code.replace('15_000', '300'),

@@ -38,6 +38,8 @@ const situations: [situation: string, plain: string, ours?: string][] = [
   ['signal blpop', 'hook, SIGTERM'],
   ['signal blpop two', 'hook, SIGTERM'],
   ['signal blpop listener', 'hook, SIGTERM'],
+  // One client closes, and its loop fails, while the other still waits for a reply.
+  ['signal two poll', 'hook, SIGTERM', 'hook, stored, SIGTERM'],
   // The process outlives the shutdown.
   ['signal blpop handler catch', 'hook, caught Error, 3'],
   ['close blpop', `hook, ${closed}, 1`, `hook, cleanup, ${closed}, 1`],

@@ -14,7 +14,7 @@ test('copies of the package share one listener, which ends with the last shutdow
   const before = process.listenerCount('unhandledRejection');
   for (const stop of [first, second].map((copy) => copy.delayRejections(() => false))) {
     expect(process.listenerCount('unhandledRejection')).toBe(before + 1);
-    await stop();
+    await stop(true);
   }
   expect(process.listenerCount('unhandledRejection')).toBe(before);
 });

@@ -26,7 +26,8 @@ function plainModule(connectionName: string): ReturnType<typeof moduleOf> {
 
 function ourModule(connectionName: string): ReturnType<typeof moduleOf> {
   const client = ioredis({ maxRetriesPerRequest: null });
-  const options = { connectionName, client, startup: 'background', shutdownTimeoutMs: 100 } as const;
+  const shutdownTimeoutMs = has('poll') ? 20_000 : 100;
+  const options = { connectionName, client, startup: 'background', shutdownTimeoutMs } as const;
   return SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, commandTimeoutMs: 20_000, ...options });
 }
 
@@ -38,6 +39,16 @@ async function onApplicationShutdown(): Promise<void> {
   if (has('string')) void Promise.reject('bug');
   await sleep(has('hang') ? 2000 : 1);
   print('hook');
+  if (has('poll')) void writeSlowly(app.get<Redis>(getRedisToken('second')));
+}
+
+async function poll(redis: Redis): Promise<never> {
+  for (;;) await redis.lpop('jobs');
+}
+
+async function writeSlowly(redis: Redis): Promise<void> {
+  await Promise.all([redis.blpop('nothing', 0.5), redis.set('last', 1)]);
+  print('stored');
 }
 
 function addListeners(): void {
@@ -80,6 +91,7 @@ const clients = names.map((name) => app.get<Redis>(getRedisToken(name)));
 if (!has('outage')) await Promise.all(clients.map((redis) => redis.ping()));
 const commands = has('blpop') ? clients.map((redis) => redis.blpop('jobs', 0)) : [];
 for (const command of commands) void command.then(String);
+if (has('poll')) void poll(app.get<Redis>(getRedisToken('first')));
 addListeners();
 if (has('signal')) shutDownBySignal();
 else void close();
