@@ -1,4 +1,4 @@
-import { Keyv, type Deserialize } from 'keyv';
+import { Keyv, type Deserialize, type KeyvEntry } from 'keyv';
 import { assertCanDeleteRanges } from './key-space.ts';
 import { setOwner } from './keyv-owner.ts';
 import { assertKeyv5, assertNotWrappedByNest } from './keyv-version.ts';
@@ -44,6 +44,22 @@ class StoreKeyv extends Keyv {
       process.emitWarning(message, 'SwitchmasterWarning');
     }
     super.namespace = namespace;
+  }
+
+  override set(key: string, value: unknown, ttl?: number): Promise<boolean> {
+    return super.set(key, value, this.#numericTtl(ttl));
+  }
+
+  override async setMany(entries: KeyvEntry[]): Promise<boolean[]> {
+    if (!this.#options.memory) return await super.setMany(entries);
+    return await super.setMany(entries.map((one) => ({ ...one, ttl: this.#numericTtl(one.ttl) as number })));
+  }
+
+  /** The in-memory cache of another process needs the expiry time, which Keyv stores only if the TTL is a number. */
+  #numericTtl(ttl: number | undefined): number | undefined {
+    const given: unknown = ttl ?? this.ttl;
+    const isNumericString = typeof given === 'string' && Number(given) > 0;
+    return this.#options.memory && isNumericString ? Number(given) : ttl;
   }
 
   /** Keyv would turn the store's refusal into an `error` event, and resolve. */

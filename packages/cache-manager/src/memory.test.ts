@@ -11,6 +11,16 @@ describe('Memory', () => {
     expect([memory.stale('a', 1099), memory.stale('a', 1100)]).toEqual(['1', undefined]);
   });
 
+  it("serves no value after its write's TTL, even if it was read again", () => {
+    const memory = new Memory(settings);
+    memory.written('a', '1', 0, 50);
+    memory.completeRead(memory.beginRead('a'), '1', 40);
+    expect(memory.fresh('a', 49)).toBe('1');
+    expect([memory.fresh('a', 50), memory.stale('a', 50)]).toEqual([undefined, undefined]);
+    memory.completeRead(memory.beginRead('a'), '2', 60);
+    expect(memory.fresh('a', 60)).toBe('2');
+  });
+
   it('caches the result of a read', () => {
     const memory = new Memory(settings);
     memory.completeRead(memory.beginRead('a'), '1', 0);

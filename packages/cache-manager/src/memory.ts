@@ -10,6 +10,8 @@ export interface MemorySettings {
 interface Entry {
   readonly value: string;
   readonly at: number;
+  /** Known only for this store's own writes. Keyv leaves the expiry out of the value unless its TTL is a number. */
+  readonly expiresAt: number;
 }
 
 /** The worst case. V8 uses one byte per character for Latin-1 strings. */
@@ -48,9 +50,9 @@ export class Memory {
     return this.#read(key, now, this.#settings.ttlMs + this.#settings.staleIfErrorMs);
   }
 
-  written(key: string, value: string, now: number): void {
+  written(key: string, value: string, now: number, ttlMs: number = Infinity): void {
     this.#pendingReads.delete(key);
-    this.#entries.set(key, { value, at: now });
+    this.#entries.set(key, { value, at: now, expiresAt: now + ttlMs });
   }
 
   /** Drops the key unless it has this value, and ignores the reads of it that are in flight. */
@@ -83,7 +85,7 @@ export class Memory {
     if (!reads?.delete(read)) return;
     if (reads.size === 0) this.#pendingReads.delete(read.key);
     if (value === undefined) this.#entries.delete(read.key);
-    else this.#entries.set(read.key, { value, at: now });
+    else this.#entries.set(read.key, { value, at: now, expiresAt: this.#expiryOf(read.key, value) });
   }
 
   /** Ends a read that failed, and keeps the cached value. */
@@ -92,8 +94,13 @@ export class Memory {
     if (reads?.delete(read) && reads.size === 0) this.#pendingReads.delete(read.key);
   }
 
+  #expiryOf(key: string, value: string): number {
+    const entry = this.#entries.peek(key);
+    return entry?.value === value ? entry.expiresAt : Infinity;
+  }
+
   #read(key: string, now: number, maxAgeMs: number): string | undefined {
     const entry = this.#entries.get(key);
-    return entry && now - entry.at < maxAgeMs ? entry.value : undefined;
+    return entry && now - entry.at < maxAgeMs && now < entry.expiresAt ? entry.value : undefined;
   }
 }

@@ -1,6 +1,6 @@
 import { createResolver, type Resolver } from '@switchmaster/core';
 import { assertNoLeaksOf } from '@switchmaster/test-support/leaks';
-import { startCluster, type Cluster } from '@switchmaster/testing';
+import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import { CACHE_MANAGER, CACHE_MODULE_OPTIONS, CacheModule } from '@nestjs/cache-manager';
 import { Test } from '@nestjs/testing';
 import { createCache, type Cache } from 'cache-manager';
@@ -248,5 +248,31 @@ describe('plain Keyv', () => {
     onTestFinished(() => keyv.disconnect());
     await keyv.set('a', 1);
     expect(await redis.pttl('cache::a')).toBeGreaterThan(25_000);
+  });
+});
+
+describe('with `memory`, a TTL that is a numeric string', () => {
+  const ttl = '200' as unknown as number;
+  const options = () => ({ resolver, ...longTimeouts, memory: { ttlMs: 600_000 } });
+
+  async function readAfterExpiry(writer: Keyv, reader: Keyv): Promise<unknown[]> {
+    onTestFinished(async () => void (await Promise.all([writer.disconnect(), reader.disconnect()])));
+    for (const { store } of [writer, reader]) await (store as SwitchmasterStore).ready();
+    await Promise.all([writer.set('a', 1, ttl), writer.setMany([{ key: 'b', value: 2, ttl }])]);
+    await reader.getMany(['a', 'b']);
+    await eventually(async () => expect(await redis.keys('*')).toEqual([]));
+    return await reader.getMany(['a', 'b']);
+  }
+
+  it('ends the entry in another store that has read it', async () => {
+    expect(await readAfterExpiry(createStore(options()), createStore(options()))).toEqual([
+      undefined,
+      undefined,
+    ]);
+  });
+
+  it("ends the entry behind the application's own Keyv", async () => {
+    const keyv = new Keyv({ store: new SwitchmasterStore(options()) });
+    expect(await readAfterExpiry(keyv, keyv)).toEqual([undefined, undefined]);
   });
 });

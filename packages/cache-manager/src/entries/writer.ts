@@ -33,7 +33,7 @@ export class EntryWriter {
   /** Resolves with `true` if the value was stored. */
   write(write: Write): Promise<boolean> {
     const { journal, memory, connection, writeTimeoutMs } = this.#options;
-    memory?.written(write.name, write.value, performance.now());
+    memory?.written(write.name, write.value, performance.now(), Number(write.ttlMs ?? Infinity));
     const { mark } = journal;
     const finish = (reply: unknown): boolean => {
       const isStored = this.#recordWrite(write, mark, reply);
@@ -49,7 +49,7 @@ export class EntryWriter {
       return await Promise.all(writes.map((write) => this.write(write)));
     const { journal, memory, connection, errors, writeTimeoutMs } = this.#options;
     const now = performance.now();
-    for (const { name, value } of writes) memory?.written(name, value, now);
+    for (const { name, value, ttlMs } of writes) memory?.written(name, value, now, Number(ttlMs ?? Infinity));
     const { mark } = journal;
     const writeBatch = async (batch: readonly Write[]): Promise<boolean[]> => {
       const replies = await connection.requestAll(
