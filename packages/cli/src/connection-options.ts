@@ -147,12 +147,13 @@ async function readSettings(command: Command, context: Context): Promise<Resolve
     const origins = new Origins(sources);
     if (origins.of('sentinels') === variableOf('sentinels', context.env))
       ignoredUrls(context.env).forEach(note);
-    context.translate = (message) => explainAuthCode(origins.translate(message));
     const auth = context.env['REDISCLI_AUTH'];
     const merged = { ...(auth && { auth }), ...mergeSettings(sources.map(({ settings }) => settings)) };
     droppedUsername(merged, origins).forEach(note);
     return { settings: merged, origins };
   });
+  const ofAllMasters = Origins.merge(resolved.map(({ origins }) => origins));
+  context.translate = (message) => explainAuthCode(ofAllMasters.translate(message));
   for (const line of notes) context.stderr.write(`${line}\n`);
   return resolved;
 }

@@ -18,6 +18,12 @@ export class Origins {
     this.#sources = sources;
   }
 
+  /** The origins for messages that can be about any of several masters. Each source keeps its precedence. */
+  static merge(all: readonly Origins[]): Origins {
+    const ranked = all.flatMap((origins) => [...origins.#sources.entries()]);
+    return new Origins(ranked.toSorted(([a], [b]) => a - b).map(([, source]) => source));
+  }
+
   /**
    * The flag, variable or key that set a setting, if any. If several sources contributed to the value, `matches`
    * selects one of them.

@@ -46,36 +46,56 @@ export function settingsFromSentinelConf(text: string, file: string, overrides: 
   const wanted = overrides.name ?? masterNameInUrl(overrides.url);
   const hasOtherSentinels = overrides.url !== undefined || overrides.sentinels !== undefined;
   if (hasOtherSentinels && wanted !== undefined && !names.includes(wanted)) return [{}];
-  return selectNames(names, file, wanted).map((name) => settingsOf(name, lines, file));
+  const common = commonSettings(lines, file);
+  const linesByName = groupByMaster(lines, names);
+  return selectNames(names, file, wanted).map((name) =>
+    settingsOf(name, linesByName.get(name) ?? [], common),
+  );
 }
 
-function settingsOf(name: string, lines: readonly Directive[], file: string): Settings {
-  const argsOf = (directive: string): Directive[] => {
-    return lines
-      .filter((line) => isSentinelDirective(line, directive) && line[2] === name)
-      .map((line) => line.slice(3));
-  };
-  // A sentinel without a plain port announces port 0, unless it has `tls-replication`.
-  const known = argsOf('known-sentinel')
-    .filter(([, port]) => port !== '0')
-    .map(([host = '', port = '']) => joinHostPort(host, port));
+function groupByMaster(lines: readonly Directive[], names: readonly string[]): Map<string, Directive[]> {
+  const groups = new Map(names.map((name): [string, Directive[]] => [name, []]));
+  for (const line of lines) groups.get(line[2] ?? '')?.push(line);
+  return groups;
+}
+
+/** The settings that are the same for every master in the file. */
+interface CommonSettings extends Pick<Settings, Kind | 'keyPassphrase'> {
+  readonly own: ReturnType<typeof ownAddress>;
+}
+
+function commonSettings(lines: readonly Directive[], file: string): CommonSettings {
   const usesTls = tlsUseIn(lines);
-  const own = ownAddress(lines, usesTls.sentinel);
   const { tls, keyPassphrase } = tlsFrom(lines, file);
-  const [nodeUser] = argsOf('auth-user').at(-1) ?? [];
-  const [nodePassword] = argsOf('auth-pass').at(-1) ?? [];
   const [, , sentinelUser] = lines.findLast((line) => isSentinelDirective(line, 'sentinel-user')) ?? [];
   const [, , sentinelPassword] = lines.findLast((line) => isSentinelDirective(line, 'sentinel-pass')) ?? [];
   return {
-    name,
-    // If the file lacks this sentinel's own address, that address is discovered later through the other sentinels.
-    sentinels: own.isExplicit || known.length === 0 ? [own.text, ...known] : known,
+    own: ownAddress(lines, usesTls.sentinel),
     sentinel: {
       ...(usesTls.sentinel && tls),
       ...credentials(sentinelUser, sentinelPassword ?? valueOf(lines, 'requirepass')),
     },
-    node: { ...(usesTls.node && tls), ...credentials(nodeUser, nodePassword) },
+    node: usesTls.node ? tls : {},
     ...(keyPassphrase && { keyPassphrase }),
+  };
+}
+
+/** @param lines The lines that name this master. */
+function settingsOf(name: string, lines: readonly Directive[], { own, ...common }: CommonSettings): Settings {
+  const argsOf = (directive: string): Directive[] =>
+    lines.filter((line) => isSentinelDirective(line, directive)).map((line) => line.slice(3));
+  // A sentinel without a plain port announces port 0, unless it has `tls-replication`.
+  const known = argsOf('known-sentinel')
+    .filter(([, port]) => port !== '0')
+    .map(([host = '', port = '']) => joinHostPort(host, port));
+  const [nodeUser] = argsOf('auth-user').at(-1) ?? [];
+  const [nodePassword] = argsOf('auth-pass').at(-1) ?? [];
+  return {
+    ...common,
+    name,
+    // If the file lacks this sentinel's own address, that address is discovered later through the other sentinels.
+    sentinels: own.isExplicit || known.length === 0 ? [own.text, ...known] : known,
+    node: { ...common.node, ...credentials(nodeUser, nodePassword) },
   };
 }
 
