@@ -469,6 +469,14 @@ sentinel known-sentinel other 10.0.1.9 26379 ${'c'.repeat(40)}
     ]);
   });
 
+  it('names auth-pass in a hint, also if a later master has none', async () => {
+    const command = addConnectionOptions(new Command());
+    command.parse(['-c', await file('hint.conf', conf)], { from: 'user' });
+    const { context } = aContext({ env: {} });
+    await readAllConnectionOptions(command, context);
+    expect(context.translate('Check `node.password`.')).toMatch(/hint\.conf: `sentinel auth-pass`/);
+  });
+
   it('requires --name if it has several masters, and the command takes one', async () => {
     const path = await file('several.conf', conf);
     const message = '--name to be one of its masters, mymaster, other, got';
@@ -580,7 +588,7 @@ describe('errors name the flag, variable or key', () => {
       [...minimalFlags, '--timeout-ms', '99999999999'],
       {},
       {},
-      '--timeout-ms: expected a duration',
+      '--timeout-ms: expected at most 2147483647 milliseconds',
     ],
     [
       'a duration',

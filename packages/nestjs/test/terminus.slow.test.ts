@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ConsoleLogger, Inject } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { HealthCheckService, TerminusModule, type HealthIndicatorService } from '@nestjs/terminus';
@@ -104,6 +105,18 @@ test('a PING timeout is degraded during a failover, and down after it', async ()
   expect(await check(started)).toBe('down');
   reply = Promise.resolve('PONG');
   expect(await check(started)).toBe('up');
+});
+
+test.each([
+  [0, { status: 'up' }],
+  [Infinity, { status: 'up' }],
+  [2 ** 31, { status: 'up' }],
+  [Number.NaN, { status: 'down', message: '`timeoutMs`: expected a duration in milliseconds, got NaN' }],
+])('timeoutMs %d is obeyed or refused', async (ms, redis) => {
+  // The reply takes longer than the 1 ms that Node.js uses for an invalid delay.
+  const testing = SwitchmasterTestingModule.forRoot({ client: { ping: () => sleep(20) } });
+  await using started = await start([testing, SwitchmasterHealthModule]);
+  expect(await indicator(started).pingCheck('redis', { timeoutMs: ms })).toMatchObject({ redis });
 });
 
 test('a connection without a client reports the state of its resolver', async () => {

@@ -10,7 +10,7 @@ import { createStats, type ProxyStats } from './stats.ts';
 
 /** Options of {@link Proxy.close}. */
 export interface CloseOptions {
-  /** How long to wait for the replies to commands in flight, in milliseconds. Default: 10000. */
+  /** How long to wait for the replies to commands in flight, in milliseconds, up to 24 days. Default: 10000. */
   readonly graceMs?: number | undefined;
 }
 

@@ -58,3 +58,15 @@ test('a client that reads late gets all replies before QUIT', async () => {
   await eventually(() => expect(performance.now()).toBeGreaterThan(lingerEnd));
   expect((await text(socket)).slice(-8)).toBe('x\r\n+OK\r\n');
 });
+
+test('close() with an unlimited grace period waits for a reply', async () => {
+  await using cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
+  await using proxy = await startProxy(cluster);
+  const socket = await dial(proxy);
+  const master = await cluster.master();
+  await master.command('CLIENT', 'PAUSE', 500, 'WRITE');
+  socket.write('SET a 1\r\n');
+  await eventually(() => expect(proxy.stats.commands).toBe(1));
+  const [reply] = await Promise.all([text(socket), proxy.close({ graceMs: Infinity })]);
+  expect(reply).toBe('+OK\r\n');
+});

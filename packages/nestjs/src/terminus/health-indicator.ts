@@ -2,7 +2,7 @@ import { Inject, Injectable, Optional } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import * as terminus from '@nestjs/terminus';
 import type { TopologySnapshot } from '@switchmaster/core';
-import { diagnose, remainingPublishDelayMs } from '@switchmaster/core/internal';
+import { diagnose, remainingPublishDelayMs, validate } from '@switchmaster/core/internal';
 import { withTimeout } from '../timeout.ts';
 import { SwitchmasterService } from '../switchmaster.service.ts';
 import type { RedisReference } from '../tokens.ts';
@@ -10,7 +10,7 @@ import { evaluateHealth, type Health } from './health.ts';
 
 /** The client to check, and how. */
 export interface PingCheckOptions extends RedisReference {
-  /** The timeout of the check, in milliseconds. Default: 1000. */
+  /** The timeout of the check, in milliseconds. 0 and `Infinity` mean none. Default: 1000. */
   readonly timeoutMs?: number | undefined;
   /**
    * The status to report instead of `degraded` on Terminus 10 and 11, which lack it. Default: `'up'`, with a `message`.
@@ -78,9 +78,7 @@ export class SwitchmasterHealthIndicator {
     try {
       const resolver = this.#lookup.getResolver(options.connectionName);
       const client = this.#client(options);
-      const failure = client
-        ? await ping(client, options.timeoutMs ?? 1000)
-        : unverifiedError(resolver.topology);
+      const failure = client ? await ping(client, timeoutOf(options)) : unverifiedError(resolver.topology);
       return evaluateHealth(
         resolver.topology,
         failure,
@@ -110,6 +108,16 @@ Inject(exported.HealthIndicatorService ?? 'HealthIndicatorService')(
 );
 Optional()(SwitchmasterHealthIndicator, undefined, 0);
 Inject(ModuleRef)(SwitchmasterHealthIndicator, undefined, 1);
+
+/** Node.js replaces a longer delay with 1 ms. */
+const maxTimeoutMs = 2 ** 31 - 1;
+
+function timeoutOf({ timeoutMs }: { readonly timeoutMs?: unknown }): number {
+  // A value from `ConfigService` is a string.
+  const ms = Number(timeoutMs ?? 1000);
+  if (ms >= 0) return ms === 0 ? maxTimeoutMs : Math.min(ms, maxTimeoutMs);
+  throw validate.invalid('timeoutMs', 'a duration in milliseconds', validate.show(timeoutMs));
+}
 
 async function ping(client: Pingable, timeoutMs: number): Promise<Error | undefined> {
   try {
