@@ -338,9 +338,25 @@ describe('optionsFromEnv()', () => {
     const pairs = line.split(' ').map((pair) => `REDIS_${pair}`.split('=') as [string, string]);
     const options = optionsFromEnv({ REDIS_HOST: 'r1', ...Object.fromEntries(pairs) });
     const named = warn.mock.calls.map(([text]) => String(text).split(/ (?:is|are) ignored/)[0]);
-    expect(named).toEqual(warns ? [pairs.map(([name]) => name).join(', ')] : []);
+    expect(named.join(', ')).toBe(warns ? pairs.map(([name]) => name).join(', ') : '');
     const supported = pairs.filter(([name]) => ['REDIS_SENTINELS', 'REDIS_TLS'].includes(name));
     expect(options).toEqual(optionsFromEnv({ REDIS_HOST: 'r1', ...Object.fromEntries(supported) }));
+  });
+
+  it.each<[Record<string, string>, string?]>([
+    [{ REDIS_TLS_CA_FILE: 'ca.pem' }, 'SWITCHMASTER_NODE_CA.'],
+    [{ REDIS_TLS_CA_FILE: 'ca.pem', REDIS_TLS: '1' }, 'SWITCHMASTER_NODE_CA.'],
+    [{ REDIS_SSL_KEY_PATH: 'key.pem' }, 'SWITCHMASTER_NODE_KEY.'],
+    [
+      { REDIS_TLS_CERT: 'cert.pem', REDIS_SENTINELS: 's1' },
+      'SWITCHMASTER_NODE_CERT, and SWITCHMASTER_SENTINEL_CERT for the sentinels.',
+    ],
+    [{ REDIS_TLS_CA_FILE: 'ca.pem', REDIS_TLS: '1', NODE_EXTRA_CA_CERTS: 'ca.pem' }],
+  ])('names the variable that applies the file in %o', (env, advice) => {
+    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    optionsFromEnv({ REDIS_HOST: 'r1', ...env });
+    const advised = warn.mock.calls.map(([text]) => String(text).split('this setting is ')[1]);
+    expect(advised).toEqual(advice ? [advice] : []);
   });
 
   it('names the variables to set if there is no address', () => {

@@ -1,6 +1,7 @@
 import type { ServerKind } from '../address.ts';
 import type { Location } from './addresses.ts';
-import { onOrOff, serverTexts, type ServerSettings } from './settings.ts';
+import { serverTexts, tlsTexts } from './settings.ts';
+import { unsupportedVariables } from './unsupported-variables.ts';
 import { splitUrls, urlParts } from './url-parts.ts';
 import {
   envVarNamesFor,
@@ -11,17 +12,6 @@ import {
   type Environment,
   type EnvironmentKey,
 } from './variables.ts';
-
-const tlsTexts = ['ca', 'cert', 'key', 'servername'] as const;
-const tlsSwitches = ['TLS_ENABLED', 'ENABLE_TLS', 'USE_TLS', 'SSL', 'USE_SSL'];
-const sentinelSwitches = ['SENTINEL_ENABLED', 'ENABLE_SENTINEL', 'USE_SENTINEL'];
-const anyTlsSwitch = /^REDIS_((USE|ENABLE)_)?(TLS|SSL)(_ENABLED?|_MODE)?$/;
-const anySentinelSwitch = /^REDIS_(MODE|((USE|ENABLE)_)?SENTINELS?(_ENABLED?|_MODE)?)$/;
-/** Not a prefix, because Kubernetes sets `REDIS_SENTINEL_SERVICE_HOST` and others for a Service named redis-sentinel. */
-const impliesSentinel =
-  /^REDIS_SENTINEL(_(ENABLE|MODE|ENDPOINTS?|ADDR(S|ESS|ESSES)?|UR[IL]S?|SERVERS|SERVICE(_NAME)?))?$/;
-const impliesTls =
-  /^REDIS_(SSL_ENABLED|ENABLE_SSL|(TLS|SSL)_(ENABLE|MODE|(CA|CA_CERTS?|CERT|KEY)(_FILE|_PATH)?))$/;
 
 /**
  * Messages about the variables that are set but not applied, other than by a documented precedence. They are warnings
@@ -126,62 +116,11 @@ function intendedUsername({ url, sentinels = url, node }: DeploymentEnvironment)
   return isPassword ? undefined : login?.split(':')[0];
 }
 
-/** Variables that other programs read for one setting. */
-interface UnsupportedSetting {
-  /** The names without `REDIS_`. */
-  readonly suffixes: readonly string[];
-  readonly parse: (text: string) => unknown;
-  readonly inEffect: unknown;
-  /** The variable to use instead. The choice between Sentinel and a standalone node has none: the address decides. */
-  readonly instead?: string;
-}
-
-function unsupportedSettings(
-  env: Environment,
-  { node, sentinel, database }: DeploymentEnvironment,
-  { kind, url }: Location,
-): UnsupportedSetting[] {
-  const usesTls = (server: ServerSettings): boolean =>
-    url?.secure || (server.tls ?? tlsTexts.some((key) => server[key] !== undefined));
-  const username = node.username ?? url?.credentials.username ?? 'default';
-  const db = url?.database ?? database ?? 0;
-  const parseMode = (text: string): string => /sentinel|cluster/.exec(text.toLowerCase())?.[0] ?? 'node';
-  // A file that also serves a standalone node keeps its settings for Sentinel, which are not meant to apply.
-  const ifSentinel = (suffixes: string[]): string[] => (kind === 'sentinel' ? suffixes : []);
-  const databases = ['DATABASE', ...ifSentinel(['SENTINEL_DB'])];
-  const sentinelTls = ifSentinel(tlsSwitches.map((name) => `SENTINEL_${name}`));
-  const forSentinel = unlessOff(env, impliesSentinel, anySentinelSwitch);
-  const forTls = node.tls === false ? [] : unlessOff(env, impliesTls, anyTlsSwitch);
-  return [
-    { suffixes: ['USER'], parse: String, inEffect: username, instead: 'REDIS_USERNAME' },
-    { suffixes: databases, parse: Number, inEffect: db, instead: 'REDIS_DB' },
-    { suffixes: tlsSwitches, parse: onOrOff, inEffect: usesTls(node), instead: 'REDIS_TLS' },
-    { suffixes: sentinelTls, parse: onOrOff, inEffect: usesTls(sentinel), instead: 'REDIS_SENTINEL_TLS' },
-    { suffixes: sentinelSwitches, parse: onOrOff, inEffect: kind === 'sentinel' },
-    { suffixes: ['MODE'], parse: parseMode, inEffect: kind },
-    { suffixes: forSentinel, parse: () => 'sentinel', inEffect: kind },
-    { suffixes: forTls, parse: () => true, inEffect: usesTls(node), instead: 'REDIS_TLS' },
-  ];
-}
-
-/** The suffixes of the variables that match `pattern`. A file keeps them while one of `switches` turns them off. */
-function unlessOff(env: Environment, pattern: RegExp, switches: RegExp): string[] {
-  const off = /^(0|false|no|off|none|disabled?|standalone|single)$/i;
-  if (Object.keys(env).some((name) => switches.test(name) && off.test(String(env[name]).trim()))) return [];
-  return Object.keys(env).flatMap((name) => (pattern.test(name) ? name.slice('REDIS_'.length) : []));
-}
-
-/** The variables of other programs are named unless their value is in effect anyway. */
 function unsupportedNames(env: Environment, settings: DeploymentEnvironment, location: Location): string[] {
   const byAddress = `${locationVariable(env)} names ${location.kind === 'node' ? 'a standalone node' : 'sentinels'}`;
-  return unsupportedSettings(env, settings, location).flatMap(({ suffixes, parse, inEffect, instead }) => {
-    const differs = (text: string): boolean => text !== '' && parse(text) !== inEffect;
-    const names = suffixes.map((suffix) => `REDIS_${suffix}`);
-    return ignored(
-      names.filter((name) => differs(String(env[name] ?? '').trim())),
-      instead ? `the variable for this setting is ${instead}` : byAddress,
-    );
-  });
+  return unsupportedVariables(env, settings, location).flatMap(({ names, instead }) =>
+    ignored(names, instead ? `the variable for this setting is ${instead}` : byAddress),
+  );
 }
 
 function namesOf(env: Environment, keys: readonly EnvironmentKey[]): string[] {

@@ -29,6 +29,9 @@ export const serverTexts = [
   'servername',
 ] as const;
 
+/** The settings that turn TLS on, unless `tls` is off. */
+export const tlsTexts = ['ca', 'cert', 'key', 'servername'] as const;
+
 export function milliseconds(value: unknown, name: string): number {
   const ms = typeof value === 'string' ? Number(value) : value;
   if (typeof ms === 'number' && Number.isInteger(ms) && ms >= 1) return ms;

@@ -1,0 +1,115 @@
+import type { Location } from './addresses.ts';
+import * as foreign from './foreign-names.ts';
+import { onOrOff, tlsTexts, type ServerSettings } from './settings.ts';
+import { envVarNamesFor, type DeploymentEnvironment, type Environment } from './variables.ts';
+
+/** Variables that other programs read for one setting. */
+interface Variables {
+  readonly names: readonly string[];
+  /** The variable to use instead. The choice between Sentinel and a standalone node has none: the address decides. */
+  readonly instead?: string | undefined;
+}
+
+interface Setting extends Variables {
+  readonly isInEffect: (text: string) => boolean;
+}
+
+/** The variables of other programs that are set, unless their value is in effect anyway. */
+export function unsupportedVariables(
+  env: Environment,
+  settings: DeploymentEnvironment,
+  location: Location,
+): Variables[] {
+  const isTlsOff = settings.node.tls === false || isAnyOff(env, foreign.tlsOptOuts);
+  const all = [
+    ...sessionSettings(settings, location),
+    ...tlsSwitches(settings, location),
+    ...sentinelSettings(env, location),
+    ...(isTlsOff ? [] : [tlsMode(settings, location), ...tlsFiles(env, settings, location)]),
+  ];
+  return all.map(({ names, isInEffect, instead }) => ({
+    names: names.filter((name) => textOf(env, name) !== '' && !isInEffect(textOf(env, name))),
+    instead,
+  }));
+}
+
+function sessionSettings({ node, database }: DeploymentEnvironment, location: Location): Setting[] {
+  const username = node.username ?? location.url?.credentials.username ?? 'default';
+  const db = location.url?.database ?? database ?? 0;
+  const databases = ['REDIS_DATABASE', ...ifSentinel(location, ['REDIS_SENTINEL_DB'])];
+  return [
+    { names: ['REDIS_USER'], isInEffect: (text) => text === username, instead: 'REDIS_USERNAME' },
+    { names: databases, isInEffect: (text) => Number(text) === db, instead: 'REDIS_DB' },
+  ];
+}
+
+function tlsSwitches({ node, sentinel }: DeploymentEnvironment, location: Location): Setting[] {
+  return [
+    {
+      names: foreign.tlsSwitches,
+      isInEffect: (text) => onOrOff(text) === usesTls(node, location),
+      instead: 'REDIS_TLS',
+    },
+    {
+      names: ifSentinel(location, foreign.sentinelTlsSwitches),
+      isInEffect: (text) => onOrOff(text) === usesTls(sentinel, location),
+      instead: 'REDIS_SENTINEL_TLS',
+    },
+  ];
+}
+
+function tlsMode({ node }: DeploymentEnvironment, location: Location): Setting {
+  return { names: foreign.tlsModes, isInEffect: () => usesTls(node, location), instead: 'REDIS_TLS' };
+}
+
+function tlsFiles(
+  env: Environment,
+  { node, sentinel }: DeploymentEnvironment,
+  location: Location,
+): Setting[] {
+  const trustedFile = textOf(env, 'NODE_EXTRA_CA_CERTS');
+  return (['ca', 'cert', 'key'] as const).map((file) => {
+    const isSet = node[file] !== undefined || sentinel[file] !== undefined;
+    const [forNodes] = envVarNamesFor(`node.${file}`);
+    const [forSentinels] = envVarNamesFor(`sentinel.${file}`);
+    return {
+      names: foreign.tlsFiles[file],
+      isInEffect: (path) => usesTls(node, location) && (isSet || path === trustedFile),
+      instead: location.kind === 'node' ? forNodes : `${forNodes}, and ${forSentinels} for the sentinels`,
+    };
+  });
+}
+
+function sentinelSettings(env: Environment, { kind }: Location): Setting[] {
+  const usesSentinel = kind === 'sentinel';
+  const isOff = isAnyOff(env, foreign.sentinelOptOuts);
+  return [
+    { names: foreign.sentinelSwitches, isInEffect: (text) => onOrOff(text) === usesSentinel },
+    { names: ['REDIS_MODE'], isInEffect: (text) => parseMode(text) === kind },
+    {
+      names: isOff ? [] : [...foreign.sentinelModes, ...foreign.sentinelLocations],
+      isInEffect: () => usesSentinel,
+    },
+  ];
+}
+
+/** A file that also serves a standalone node keeps its settings for Sentinel, which are not meant to apply. */
+function ifSentinel({ kind }: Location, names: readonly string[]): readonly string[] {
+  return kind === 'sentinel' ? names : [];
+}
+
+function usesTls(server: ServerSettings, { url }: Location): boolean {
+  return url?.secure || (server.tls ?? tlsTexts.some((key) => server[key] !== undefined));
+}
+
+function parseMode(text: string): string {
+  return /sentinel|cluster/.exec(text.toLowerCase())?.[0] ?? 'node';
+}
+
+function isAnyOff(env: Environment, names: readonly string[]): boolean {
+  return names.some((name) => /^(0|false|no|off|none|disabled?|standalone|single)$/i.test(textOf(env, name)));
+}
+
+function textOf(env: Environment, name: string): string {
+  return String(env[name] ?? '').trim();
+}
