@@ -54,7 +54,7 @@ describe('the model', { timeout: 240_000 }, () => {
   );
 
   test.each([
-    [['guarantees', 'how-it-works'], exceptions],
+    [['guarantees', 'rare-faults', 'how-it-works'], exceptions],
     [['durable'], durableExceptions],
   ])('allows only the losses that %j name', (names, allowed) => {
     const pages = names.map((page) => new URL(`../../../../docs/${page}.md`, import.meta.url));
