@@ -4,13 +4,20 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { parseExamples, runExample, type Example } from '@switchmaster/test-support/readme';
 import { startCluster, type Cluster } from '@switchmaster/testing';
+import { createCache } from 'cache-manager';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { createStore, type SwitchmasterStore } from '../src/index.ts';
 
 const pages = ['../README.md', '../../../docs/cache.md'].map((page) => new URL(page, import.meta.url));
-const examples = (await Promise.all(pages.map((page) => readFile(page, 'utf8')))).flatMap(parseExamples);
+const texts = await Promise.all(pages.map((page) => readFile(page, 'utf8')));
+const examples = texts.flatMap(parseExamples);
 
 type Request = IncomingMessage & { session: { visits?: number } };
 type Middleware = (request: IncomingMessage, response: ServerResponse, next: () => void) => void;
+
+class Entity {
+  id = 1;
+}
 
 describe('README examples', () => {
   let cluster: Cluster;
@@ -27,6 +34,40 @@ describe('README examples', () => {
     const { sentinels } = cluster;
     const { output } = await runExample(example, { from: import.meta.url, sentinels });
     expect(output.filter((line) => example.expectedOutput.includes(line))).toEqual(example.expectedOutput);
+  });
+
+  async function connectedStore(namespace: string): Promise<ReturnType<typeof createStore>> {
+    const keyv = createStore({ resolver: { name: cluster.name, sentinels: cluster.sentinels }, namespace });
+    onTestFinished(() => keyv.disconnect());
+    await (keyv.store as SwitchmasterStore).ready();
+    return keyv;
+  }
+
+  test('the default serializer keeps a Buffer, turns a Date into a string, and rejects a BigInt', async () => {
+    const cache = createCache({ stores: [await connectedStore('default')] });
+    await cache.set('row', { bytes: Buffer.from('hi'), date: new Date(0) });
+    expect(await cache.get('row')).toEqual({ bytes: Buffer.from('hi'), date: new Date(0).toJSON() });
+    await expect(cache.set('row', { count: 1n })).rejects.toThrow('BigInt');
+  });
+
+  test('the documented serializer keeps the types in plain rows and in entities', async () => {
+    const [, recipe] = /## Serialization.*?```js\n(.*?)```/s.exec(texts.join('')) ?? [];
+    const { exports } = await runExample(
+      { heading: '', code: `export function configure(keyv) { ${recipe} }`, expectedOutput: [] },
+      { from: import.meta.url, sentinels: [] },
+    );
+    const keyv = await connectedStore('typed');
+    (exports['configure'] as (store: unknown) => void)(keyv);
+    const cache = createCache({ stores: [keyv], ttl: 60_000 });
+    const row = {
+      id: 1,
+      date: new Date(0),
+      count: 2n ** 60n,
+      bytes: Buffer.from('hi'),
+      list: ['n:1', '', null],
+    };
+    await cache.wrap('rows', () => [row, Object.assign(new Entity(), row)]);
+    expect(await cache.wrap('rows', () => 'a miss')).toStrictEqual([row, row]);
   });
 
   test('Sessions', async () => {
