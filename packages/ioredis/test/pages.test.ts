@@ -39,10 +39,10 @@ test.each(['bullmq', 'clients', 'migrate', 'durable'])('the examples of %s.md ru
 });
 
 test('the producer of bullmq.md times out if it starts without Redis, and recovers', async () => {
-  await using own = await startCluster({ replicas: 0, sentinels: 1 });
+  await using own = await startCluster({ replicas: 1, sentinels: 1 });
   await own.stopSentinel(0);
   const [example] = parseExamples(await read('bullmq')) as [Example];
-  const lines = example.code.match(/^(import|const (deployment|producer|queue)) [^;]*;/gm) ?? [];
+  const lines = example.code.match(/^(import|const (deployment|durable|producer|queue)) [^;]*;/gm) ?? [];
   const { exports } = await runExample(
     { ...example, code: lines.join('\n').replace('15_000', '300') },
     {
