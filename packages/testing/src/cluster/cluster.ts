@@ -208,9 +208,11 @@ export class Cluster implements AsyncDisposable {
    * Starts a planned failover with `SENTINEL FAILOVER`. Retries while another one is in progress or no replica is
    * eligible. Resolves when a sentinel has accepted; use {@link masterAfter} to wait for the result.
    *
+   * Await {@link settled} before a second call. Otherwise Sentinel can promote a replica that has not synchronized, or
+   * undo the second failover.
+   *
    * @param name Default: {@link name}.
-   * @param options The default `timeoutMs` of 30000 allows for the ten seconds until a previous master is demoted and
-   * becomes eligible.
+   * @param options `timeoutMs` limits the retries, and defaults to 30000.
    */
   async failover(
     name: string = this.name,

@@ -55,7 +55,7 @@ const timeoutMs = 90_000;
  * ```ts
  * import { describe, it } from 'vitest';
  *
- * adapterConformance({ describe, it }, {
+ * adapterConformance<Resolver, SentinelSet>({ describe, it }, {
  *   name: 'my-client',
  *   createResolver,
  *   createSentinelSet,
