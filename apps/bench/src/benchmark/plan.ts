@@ -94,7 +94,7 @@ export const guardRows: Readonly<Record<string, string>> = {
 
 export const durableRows: Readonly<Record<string, string>> = {
   'switchmaster-ioredis6': 'ioredis with switchmaster',
-  'switchmaster-ioredis6-durable': 'with `durable`',
+  'switchmaster-ioredis6-durable': 'with `durable: { replicas: 1 }`',
 };
 
 export const partitionRows: Readonly<Record<string, string>> = {

@@ -10,7 +10,7 @@ const rows: readonly [label: string, operation: OperationName, client: string][]
   ['node-redis', 'set', 'switchmaster-node-redis6-default'],
   ['cache store', 'get', 'switchmaster-cache-manager'],
   ['BullMQ', 'jobs', 'switchmaster-ioredis6'],
-  ['ioredis with `durable`', 'set', 'switchmaster-ioredis6-durable'],
+  ['ioredis with `durable: { replicas: 1 }`', 'set', 'switchmaster-ioredis6-durable'],
   ['GLIDE', 'set', 'switchmaster-valkey-glide'],
   ['switchmaster proxy', 'set', 'switchmaster-proxy'],
   ['HAProxy', 'set', 'haproxy'],
