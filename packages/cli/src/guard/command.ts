@@ -36,6 +36,7 @@ interface Options {
 }
 
 const startupMs = 3000;
+const expectedMs = 'Expected a number of milliseconds above 0, and at most 2147483647 (about 24 days)';
 
 const epilogue = `
 Examples:
@@ -149,7 +150,7 @@ function notReadyReason({ name, topology }: Resolver): string | undefined {
 function parseMs(text: string): number {
   const ms = Number(text);
   if (text.trim() !== '' && ms > 0 && ms < 2 ** 31) return ms;
-  throw new InvalidArgumentError('Expected a number of milliseconds above 0.');
+  throw new InvalidArgumentError(`${expectedMs}.`);
 }
 
 function parseSilentMs(text: string): number | false {
@@ -157,6 +158,6 @@ function parseSilentMs(text: string): number | false {
   try {
     return parseMs(text);
   } catch {
-    throw new InvalidArgumentError('Expected a number of milliseconds above 0, or "off".');
+    throw new InvalidArgumentError(`${expectedMs}, or "off".`);
   }
 }
