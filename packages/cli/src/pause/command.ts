@@ -9,11 +9,11 @@ import {
 import type { Context } from '../context.ts';
 import { type Deployment, openDeployment } from '../deployment.ts';
 import { collectSnapshot } from '../doctor/collect.ts';
-import { addressesOf, isQueryable } from '../doctor/snapshot.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { createOutput, type Output } from '../output.ts';
 import { bulletList } from '../wrap.ts';
 import { applyChanges } from './apply.ts';
+import { uncheckedSentinels } from './coverage.ts';
 import { planPause } from './plan.ts';
 import { changeJson, describeFailover, isMasterUp, resume } from './resume.ts';
 import { pauseOf } from './state.ts';
@@ -102,9 +102,8 @@ async function pause(
   if (failures.length > 0) {
     return refuse([...new Set([...failures, ...(await applyChanges(servers, name, plan.rollback))])], output);
   }
-  const unreachable = addressesOf(snapshot.sentinels.filter((one) => !isQueryable(one)));
   const warnings = [
-    ...unreachable.map((at) => `Sentinel ${at} is unreachable and not paused.`),
+    ...uncheckedSentinels(snapshot).labels.map((label) => `Unreachable and not paused: ${label}.`),
     ...plan.warnings,
   ];
   for (const warning of warnings) output.note(`Warning: ${warning}`);

@@ -2,9 +2,7 @@ import { formatAddress, type NodeAddress } from '@switchmaster/core';
 import { encodePause, parseMasterView, parseReplicaView, selectReplica } from '@switchmaster/core/internal';
 import { list } from '../doctor/format.ts';
 import {
-  addressesOf,
   hasFlag,
-  isQueryable,
   masterOf,
   monitoringSentinels,
   otherNames,
@@ -12,6 +10,7 @@ import {
   type Snapshot,
 } from '../doctor/snapshot.ts';
 import { toAddress, toNumber } from '../replies.ts';
+import { checkedSentinels, sentinelCount, uncheckedSentinels } from './coverage.ts';
 import { configuredDownAfter, currentDownAfter, savedSettings } from './down-after.ts';
 import { type Change, formatSwitchoverSetting, hasSwitchoverSetting } from './state.ts';
 
@@ -27,7 +26,7 @@ export type PausePlan =
 
 /** Plans a pause of automatic failover, in whole minutes. A pause that is already in effect gets the new length. */
 export function planPause(snapshot: Snapshot, minutes: number): PausePlan {
-  const sentinels = monitoringSentinels(snapshot);
+  const sentinels = checkedSentinels(snapshot);
   const reasons = [...sentinels.flatMap((one) => checkSentinel(one, minutes)), ...checkCoverage(snapshot)];
   if (reasons.length > 0) return { kind: 'stop', reasons };
   const changes = sentinels.map(({ address, master }) => {
@@ -56,13 +55,13 @@ function checkSentinel(sentinel: SentinelSnapshot, minutes: number): string[] {
   ];
 }
 
-/** Checks that neither unreachable sentinels nor a second master name can start a failover during the pause. */
+/** Checks that neither unchecked sentinels nor a second master name can start a failover during the pause. */
 function checkCoverage(snapshot: Snapshot): string[] {
-  const unreachable = snapshot.sentinels.filter((sentinel) => !isQueryable(sentinel));
-  const quorum = Math.min(...quorums(snapshot));
+  const { count, labels } = uncheckedSentinels(snapshot);
+  const quorum = checkedSentinels(snapshot).length > 0 ? Math.min(...quorums(snapshot)) : 1;
   return [
-    ...(unreachable.length >= quorum
-      ? [`cannot reach ${list(addressesOf(unreachable))}, which is enough sentinels to start a failover`]
+    ...(count >= quorum
+      ? [`cannot reach ${list(labels)}, which is enough sentinels to start a failover`]
       : []),
     ...otherNames(snapshot).map(
       ({ name }) =>
@@ -90,21 +89,22 @@ function restartWarnings(snapshot: Snapshot): string[] {
 
 /** The reasons why automatic failover will still not work after the reachable sentinels have been resumed. */
 export function remainingFailoverBlockers(snapshot: Snapshot): string[] {
-  const reachable = monitoringSentinels(snapshot);
-  const unreachable = snapshot.sentinels.filter((sentinel) => !isQueryable(sentinel));
-  const needed = Math.max(Math.floor(snapshot.sentinels.length / 2) + 1, ...quorums(snapshot));
+  const changed = monitoringSentinels(snapshot).filter(hasSwitchoverSetting);
+  return [...tooFewSentinels(snapshot), ...changed.map(formatSwitchoverSetting)];
+}
+
+/** Checks that a failover needs none of the sentinels that may still be paused. */
+export function tooFewSentinels(snapshot: Snapshot): string[] {
+  const { count, labels } = uncheckedSentinels(snapshot);
+  const needed = Math.max(Math.floor(sentinelCount(snapshot) / 2) + 1, ...quorums(snapshot));
+  if (count === 0 || checkedSentinels(snapshot).length >= needed) return [];
   return [
-    ...(unreachable.length > 0 && reachable.length < needed
-      ? [
-          `cannot reach ${list(addressesOf(unreachable))}, and a failover needs ${needed} sentinels. Run "switchmaster resume" again when they are back`,
-        ]
-      : []),
-    ...reachable.filter(hasSwitchoverSetting).map(formatSwitchoverSetting),
+    `cannot reach ${list(labels)}, and a failover needs ${needed} sentinels. Run "switchmaster resume" when they can be queried`,
   ];
 }
 
 function quorums(snapshot: Snapshot): number[] {
-  return monitoringSentinels(snapshot).map(({ master }) => toNumber(master.get('quorum')) ?? 1);
+  return checkedSentinels(snapshot).map(({ master }) => toNumber(master.get('quorum')) ?? 1);
 }
 
 /** A sentinel's replies to `SENTINEL MASTER` and `SENTINEL REPLICAS`. */

@@ -13,6 +13,7 @@ import { type ExitCode, exitCodes } from '../exit-code.ts';
 import type { Output } from '../output.ts';
 import { bulletList } from '../wrap.ts';
 import { endPause } from './apply.ts';
+import { uncheckedSentinels } from './coverage.ts';
 import { planFailover, remainingFailoverBlockers } from './plan.ts';
 import { type Change, pauseOf } from './state.ts';
 
@@ -33,7 +34,7 @@ export async function resume(
     output.text([heading, ...bulletList(reasons, output.width)].join('\n'));
     return exitCodes.failed;
   }
-  output.text(summary(snapshot, changes, unreachable));
+  output.text(summary(snapshot, changes, uncheckedSentinels(snapshot).labels));
   return exitCodes.ok;
 }
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addressKey, createServers, formatAddress, type Servers } from '@switchmaster/core';
+import { addressKey, createServers, formatAddress, ReplyError, type Servers } from '@switchmaster/core';
 import type { Command } from 'commander';
 import { confirm, requireConsent } from '../confirm.ts';
 import {
@@ -28,6 +28,7 @@ import { bulletList, wrap } from '../wrap.ts';
 import { applyFix, describeFix } from './apply.ts';
 import { endOutage, type Recovery, recoveryFor, restartFinding, takeSnapshot } from './end-outage.ts';
 import { type Fix, planFixes, repairBlocker } from './fixes.ts';
+import { describeSuccess, uncheckedFailures } from './unchecked.ts';
 
 interface Options {
   readonly dryRun?: boolean;
@@ -90,7 +91,7 @@ async function repair(run: Run): Promise<ExitCode> {
   printPlan(`Repair of ${snapshot.name}:`, [...fixes.map(describeFix), 'end any CLIENT PAUSE'], run.output);
   if (run.options.dryRun === true) return reportDryRun(fixesJson, run.output);
   if (!(await confirm(run.context, run.output, run.options))) return exitCodes.interrupted;
-  return report(fixesJson, await applyFixes(run, fixes, snapshot), run.output);
+  return report(fixesJson, await applyFixes(run, fixes, snapshot), snapshot, run.output);
 }
 
 async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
@@ -112,12 +113,17 @@ async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
   context.mustFinish = true;
   const failures = await endOutage(connection, recovery, context.signal);
   context.mustFinish = false;
-  if (failures.length > 0) return report([promotion], failures, output);
+  if (failures.length > 0) return report([promotion], failures, snapshot, output);
   const state = await awaitState(run, false);
   if (state.kind !== 'stable')
-    return report([promotion], state.kind === 'blocked' ? [state.reason] : [], output);
+    return report([promotion], state.kind === 'blocked' ? [state.reason] : [], snapshot, output);
   const fixes = planFixes(state.snapshot);
-  return report([promotion, ...fixes.map(fixJson)], await applyFixes(run, fixes, state.snapshot), output);
+  return report(
+    [promotion, ...fixes.map(fixJson)],
+    await applyFixes(run, fixes, state.snapshot),
+    state.snapshot,
+    output,
+  );
 }
 
 /**
@@ -157,8 +163,14 @@ async function awaitState({ connection, context, output }: Run, mayPromote: bool
  */
 async function runningSwitchover(servers: Servers, { address }: NodeSnapshot): Promise<string | undefined> {
   using node = new ReconnectingConnection(servers, 'node', address);
-  const holder = await findLockHolder(node).catch(() => undefined);
-  return holder && `a switchover is running from ${holder}`;
+  try {
+    const holder = await findLockHolder(node);
+    return holder && `a switchover is running from ${holder}`;
+  } catch (error) {
+    // `CLIENT LIST` is optional, as it is for a switchover.
+    if (error instanceof ReplyError) return undefined;
+    return `it is unknown whether a switchover is running (${(error as Error).message})`;
+  }
 }
 
 /**
@@ -188,7 +200,7 @@ async function applyFixes(run: Run, fixes: readonly Fix[], snapshot: Snapshot): 
     if (severity === 'note') run.output.note(`Warning: ${what}`);
     else failures.push(`${what} Its original value is unknown. Run "switchmaster doctor".`);
   }
-  return failures;
+  return [...failures, ...uncheckedFailures(snapshot)];
 }
 
 function printPlan(title: string, steps: readonly string[], output: Output): void {
@@ -207,12 +219,17 @@ function reportDryRun(fixesJson: readonly object[], output: Output): ExitCode {
   return exitCodes.ok;
 }
 
-function report(fixesJson: readonly object[], failures: readonly string[], output: Output): ExitCode {
+function report(
+  fixesJson: readonly object[],
+  failures: readonly string[],
+  snapshot: Snapshot,
+  output: Output,
+): ExitCode {
   const isRepaired = failures.length === 0;
   output.json({ verdict: isRepaired ? 'repaired' : 'unfinished', remedies: fixesJson, reasons: failures });
   output.text(
     isRepaired
-      ? output.colors.green('Repaired: there is one master, and the original settings are restored.')
+      ? output.colors.green(describeSuccess(snapshot))
       : `${output.colors.red('Unfinished:')}\n${bulletList(failures, output.width).join('\n')}`,
   );
   return isRepaired ? exitCodes.ok : exitCodes.failed;

@@ -62,20 +62,24 @@ async function once(
   output: Output,
 ): Promise<ExitCode> {
   const results = await Promise.allSettled(connections.map((connection) => inspect(connection, signal)));
-  let hasOutage = false;
+  let hasFailed = false;
   for (const result of results) {
     if (result.status === 'rejected') throw result.reason;
-    const { topology, health } = result.value;
-    hasOutage ||= health?.headline.outage !== undefined;
+    const { topology, health, hasMaster } = result.value;
+    hasFailed ||= !hasMaster || health?.headline.outage !== undefined;
     showOnce(topology, health, output);
   }
-  return hasOutage ? exitCodes.failed : exitCodes.ok;
+  return hasFailed ? exitCodes.failed : exitCodes.ok;
 }
 
-async function inspect(
-  connection: ConnectionOptions,
-  signal: AbortSignal,
-): Promise<{ readonly topology: Feed['topology']; readonly health: Health | undefined }> {
+interface Inspection {
+  readonly topology: Feed['topology'];
+  readonly health: Health | undefined;
+  /** Whether the resolver or the health check has found a working master. */
+  readonly hasMaster: boolean;
+}
+
+async function inspect(connection: ConnectionOptions, signal: AbortSignal): Promise<Inspection> {
   await using feed = new Feed(connection, () => {});
   // The health check needs sentinels, and fails for a standalone server.
   const checking = checkHealth(connection, signal).catch(() => undefined);
@@ -88,7 +92,10 @@ async function inspect(
   if (failure && (!health || (isSwitchmasterError(failure) && failure.permanent))) throw failure;
   await feed.complete(completeMs);
   if (health) feed.markDown(health.downNodes);
-  return { topology: feed.topology, health };
+  const { topology } = feed;
+  // The resolver may have verified the master since its timeout.
+  const hasMaster = !failure || topology.verified || health?.headline.writable === true;
+  return { topology, health, hasMaster };
 }
 
 async function follow(
@@ -149,5 +156,7 @@ function durationMs({ for: seconds }: Options): number {
 function parseSeconds(text: string): number {
   const seconds = Number(text);
   if (text.trim() !== '' && seconds > 0 && seconds * 1000 <= maxTimerMs) return seconds;
-  throw new InvalidArgumentError('Expected a number of seconds.');
+  throw new InvalidArgumentError(
+    `Expected a number of seconds above 0, and at most ${Math.floor(maxTimerMs / 1000)} (about 24 days).`,
+  );
 }

@@ -1,0 +1,74 @@
+import { formatAddress } from '@switchmaster/core';
+import { list } from '../doctor/format.ts';
+import { wasSeenRecently } from '../doctor/master-state.ts';
+import {
+  isDown,
+  masterOf,
+  monitoringSentinels,
+  type NodeSnapshot,
+  replicasOf,
+  type Snapshot,
+  viewsOf,
+} from '../doctor/snapshot.ts';
+import { checkedSentinels, uncheckedSentinels } from '../pause/coverage.ts';
+import { tooFewSentinels } from '../pause/plan.ts';
+import { pauseOf } from '../pause/state.ts';
+import { type Row, toNumber } from '../replies.ts';
+import { originalPriority, pingPeriodSetting } from '../switchover/temporary-settings.ts';
+
+/** Why a repair is unfinished, although its fixes succeeded. A server that could not be queried gets no fix. */
+export function uncheckedFailures(snapshot: Snapshot): string[] {
+  const mayBePaused = pauseOf(snapshot) !== undefined || checkedSentinels(snapshot).length === 0;
+  return [
+    ...(mayBePaused ? tooFewSentinels(snapshot) : []),
+    ...replicasOf(snapshot).flatMap((node) => checkThroughSentinels(node, snapshot)),
+    ...checkUnlistedReplicas(snapshot),
+  ];
+}
+
+/** The result of a repair without failures. It names the servers whose settings could not be read. */
+export function describeSuccess(snapshot: Snapshot): string {
+  const nodes = snapshot.nodes.filter(
+    (node) => !node.config.has(pingPeriodSetting) && !isDown(snapshot, node),
+  );
+  const unchecked = [
+    ...nodes.map(({ address }) => formatAddress(address)),
+    ...(areReplicasUnlisted(snapshot) ? ['the replicas'] : []),
+    ...uncheckedSentinels(snapshot).labels,
+  ];
+  return unchecked.length === 0
+    ? 'Repaired: there is one master, and the original settings are restored.'
+    : `Repaired: there is one master. The settings of ${list(unchecked)} could not be checked.`;
+}
+
+function checkThroughSentinels(node: NodeSnapshot, snapshot: Snapshot): string[] {
+  if (node.role !== undefined || !wasSeenRecently(snapshot, node)) return [];
+  const [fault] = viewsOf(snapshot, node).flatMap((row) => faultIn(row) ?? []);
+  if (fault === undefined) return [];
+  const cause = node.failure?.message ?? 'ROLE and INFO are denied';
+  return [
+    `the sentinels report that ${formatAddress(node.address)} ${fault}, but it cannot be queried: ${cause}`,
+  ];
+}
+
+function faultIn(row: Row): string | undefined {
+  if (row.get('role-reported') === 'master') return 'is a second master';
+  const priority = toNumber(row.get('slave-priority')) ?? 0;
+  return originalPriority(priority) === priority ? undefined : 'has a temporary replica-priority';
+}
+
+/** Without their addresses, only a link to the master shows that the other nodes are replicas. */
+function checkUnlistedReplicas(snapshot: Snapshot): string[] {
+  const counts = monitoringSentinels(snapshot).map(({ master }) => toNumber(master.get('num-slaves')) ?? 0);
+  const connected = masterOf(snapshot)?.replicas.length ?? 0;
+  if (!areReplicasUnlisted(snapshot) || connected >= Math.max(...counts)) return [];
+  return [
+    'there may be a second master: the master does not list every other node as its replica, and SENTINEL REPLICAS is denied. Allow it, and try again',
+  ];
+}
+
+function areReplicasUnlisted(snapshot: Snapshot): boolean {
+  return monitoringSentinels(snapshot).every(({ deniedCommands }) =>
+    deniedCommands.includes('SENTINEL REPLICAS'),
+  );
+}
