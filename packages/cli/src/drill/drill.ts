@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Writer, type WriterStats } from '@switchmaster/testing';
+import { withoutPeriod } from '../doctor/format.ts';
 import type { Client } from './clients/client.ts';
 import type { Fault } from './faults.ts';
 import { type DrillKeys, readMany, ttlSeconds } from './keys.ts';
@@ -70,7 +71,7 @@ async function requireWrites(load: Load, options: DrillOptions): Promise<void> {
   if (await awaitSteadyWrites(load, options, startupMs)) return;
   const error = load.lastError?.message ?? `no reply within ${options.timeoutMs / 1000} s`;
   throw new Error(
-    `no fault was injected, because the client cannot write: ${error.replace(/\.$/, '')}. Check that the user may write keys with --prefix, or run "switchmaster doctor"`,
+    `no fault was injected, because the client cannot write: ${withoutPeriod(error)}. Check that the user may write keys with --prefix, or run "switchmaster doctor"`,
   );
 }
 

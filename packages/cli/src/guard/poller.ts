@@ -1,4 +1,5 @@
 import type { Resolver, Servers } from '@switchmaster/core';
+import { withoutPeriod } from '../doctor/format.ts';
 import { endPause } from '../pause/apply.ts';
 import { PauseTimer, type PauseStatus } from '../pause/timer.ts';
 import { toNumber } from '../replies.ts';
@@ -37,7 +38,7 @@ export class SettingsPoller implements Disposable {
     for (const failure of failures)
       this.#log.error(
         'FAILED',
-        `The pause has expired, but automatic failover could not be enabled again on ${failure}. If this persists, run "switchmaster resume".`,
+        `The pause has expired, but automatic failover could not be enabled again on ${withoutPeriod(failure)}. If this persists, run "switchmaster resume".`,
       );
     if (failures.length === 0)
       this.#log.event('resumed', {}, 'The pause has expired. Automatic failover is on again.');
