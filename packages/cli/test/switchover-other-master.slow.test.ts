@@ -76,6 +76,8 @@ describe.concurrent('a switchover in which Sentinel promotes another node', () =
     expect(report).toMatchObject({ verdict: 'unfinished', to: other.address });
     expect(stepsOf(report, 'done')).not.toContain('resume');
     expect(report.steps.find(({ action }) => action === 'demote')?.detail).toContain('may lack writes');
+    expect(report.steps.at(-1)?.detail).toContain('was not demoted');
+    expect(await old.command('BGSAVE')).toContain('started');
     expect(await old.command('GET', 'late')).toBe('write');
     using client = await old.client();
     client.command('SET', 'blocked', 'write').catch(() => {});

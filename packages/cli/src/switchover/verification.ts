@@ -15,6 +15,10 @@ import { PollTimeoutError, pollUntil } from './poll.ts';
  * it has ended. So one that is still running at the timeout is not a failure.
  */
 export async function verify(context: SwitchoverContext): Promise<string> {
+  const { master, progress } = context;
+  // Waiting would use up the time in which the operator can save the old master's data.
+  if (progress.unplannedMaster && progress.isDemotionSkipped)
+    throw new Error(`${master.label} was not demoted`);
   try {
     return await awaitCompletion(context);
   } catch (error) {
