@@ -10,12 +10,15 @@ export interface MemorySettings {
 interface Entry {
   readonly value: string;
   readonly at: number;
-  /** Known only for this store's own writes. Keyv leaves the expiry out of the value unless its TTL is a number. */
+  /** An expired copy must be a miss: Keyv would delete its key, which another process may have set again. */
   readonly expiresAt: number;
 }
 
 /** The worst case. V8 uses one byte per character for Latin-1 strings. */
 const bytesPerCharacter = 2;
+
+/** Keyv checks the expiry a moment after the read, and on another clock. */
+const expiryMarginMs = 10;
 
 /** A read from Redis that is in flight. If the key changes in the meantime, the reply is not cached. */
 export interface PendingRead {
@@ -50,9 +53,10 @@ export class Memory {
     return this.#read(key, now, this.#settings.ttlMs + this.#settings.staleIfErrorMs);
   }
 
+  /** Keyv leaves the expiry out of `value` unless its TTL is a number. */
   written(key: string, value: string, now: number, ttlMs: number = Infinity): void {
     this.#pendingReads.delete(key);
-    this.#entries.set(key, { value, at: now, expiresAt: now + ttlMs });
+    this.#entries.set(key, { value, at: now, expiresAt: now + Math.min(ttlMs, remainingMs(value)) });
   }
 
   /** Drops the key unless it has this value, and ignores the reads of it that are in flight. */
@@ -85,7 +89,7 @@ export class Memory {
     if (!reads?.delete(read)) return;
     if (reads.size === 0) this.#pendingReads.delete(read.key);
     if (value === undefined) this.#entries.delete(read.key);
-    else this.#entries.set(read.key, { value, at: now, expiresAt: this.#expiryOf(read.key, value) });
+    else this.#entries.set(read.key, { value, at: now, expiresAt: this.#expiryOf(read.key, value, now) });
   }
 
   /** Ends a read that failed, and keeps the cached value. */
@@ -94,13 +98,19 @@ export class Memory {
     if (reads?.delete(read) && reads.size === 0) this.#pendingReads.delete(read.key);
   }
 
-  #expiryOf(key: string, value: string): number {
+  #expiryOf(key: string, value: string, now: number): number {
     const entry = this.#entries.peek(key);
-    return entry?.value === value ? entry.expiresAt : Infinity;
+    return entry?.value === value ? entry.expiresAt : now + remainingMs(value);
   }
 
   #read(key: string, now: number, maxAgeMs: number): string | undefined {
     const entry = this.#entries.get(key);
     return entry && now - entry.at < maxAgeMs && now < entry.expiresAt ? entry.value : undefined;
   }
+}
+
+/** How long a serialized Keyv entry may still be served. Its expiry time is its last field. */
+function remainingMs(text: string): number {
+  const [, expires] = /"expires":([\d.]+)\}$/.exec(text.slice(-40)) ?? [];
+  return expires === undefined ? Infinity : Number(expires) - Date.now() - expiryMarginMs;
 }

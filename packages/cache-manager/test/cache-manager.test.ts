@@ -276,3 +276,18 @@ describe('with `memory`, a TTL that is a numeric string', () => {
     expect(await readAfterExpiry(keyv, keyv)).toEqual([undefined, undefined]);
   });
 });
+
+it.each([200, '200'])(
+  'an expired copy in memory does not delete a renewed entry, with the TTL %j',
+  async (ttl) => {
+    const options = { resolver, ...longTimeouts, memory: { ttlMs: 600_000 } };
+    const [writer, reader] = [createStore(options), createStore(options)];
+    onTestFinished(async () => void (await Promise.all([writer.disconnect(), reader.disconnect()])));
+    for (const { store } of [writer, reader]) await (store as SwitchmasterStore).ready();
+    await writer.set('a', 'old', ttl as number);
+    await reader.get('a');
+    await eventually(async () => expect(await redis.keys('*')).toEqual([]));
+    await writer.set('a', 'new');
+    expect(await reader.get('a')).toBe('new');
+  },
+);
