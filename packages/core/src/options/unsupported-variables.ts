@@ -67,9 +67,12 @@ function tlsFiles(
   { node, sentinel }: DeploymentEnvironment,
   location: Location,
 ): Setting[] {
+  const hasSentinelTls = location.kind === 'sentinel' && usesTls(sentinel, location);
   const trustedFile = textOf(env, 'NODE_EXTRA_CA_CERTS');
   return (['ca', 'cert', 'key'] as const).map((file) => {
-    const isSet = node[file] !== undefined || sentinel[file] !== undefined;
+    // The nodes of a `rediss+sentinel://` URL default to the sentinels' files.
+    const nodeFile = node[file] ?? (location.url?.secure ? sentinel[file] : undefined);
+    const isSet = nodeFile !== undefined && (!hasSentinelTls || sentinel[file] !== undefined);
     const [forNodes] = envVarNamesFor(`node.${file}`);
     const [forSentinels] = envVarNamesFor(`sentinel.${file}`);
     return {
