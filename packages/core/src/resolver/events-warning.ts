@@ -24,12 +24,10 @@ export function warnIfEventsDenied(
   else microtask(() => warnOnce(event, topology));
 }
 
-function warnOnce({ name, message, right }: RestrictedEvent, topology: TopologySnapshot): void {
+function warnOnce({ name, message }: RestrictedEvent, topology: TopologySnapshot): void {
   if (keysOf(topology).some((key) => reported.has(key))) return;
   markReported(topology);
-  // The server checks the channels only once it allows the command.
-  const channels = right === '+subscribe' ? ' Unless it has all channels, grant `&+* &-*` too.' : '';
-  process.emitWarning(`A planned failover of '${name}' can lose writes. ${message}${channels}`, {
+  process.emitWarning(`A planned failover of '${name}' can lose writes. ${message}`, {
     type: 'SwitchmasterWarning',
     code: 'SWITCHMASTER_EVENTS_DENIED',
   });

@@ -81,7 +81,9 @@ function credentialsHint({ kind, credentials }: Endpoint, isMissing: boolean): s
 }
 
 function grantHint(rule: string): string {
-  return `Grant \`${rule}\` to the ACL user.`;
+  // A server checks the channels only once it allows the command.
+  const channels = rule === '+subscribe' ? ' Unless it has all channels, grant `&+* &-*` too.' : '';
+  return `Grant \`${rule}\` to the ACL user.${channels}`;
 }
 
 function aclRuleFor(command: Command, reply: ReplyError): string {
