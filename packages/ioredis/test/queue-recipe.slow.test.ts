@@ -41,7 +41,9 @@ async function retrying(add: () => Promise<unknown>, retries = 3): Promise<void>
   try {
     await add();
   } catch (error) {
-    const mayRetry = isSwitchmasterError(error, 'IN_DOUBT') || String(error).includes('Command timed out');
+    const mayRetry =
+      (isSwitchmasterError(error) && error.code === 'IN_DOUBT') ||
+      String(error).includes('Command timed out');
     if (!mayRetry || retries === 0) throw error;
     await retrying(add, retries - 1);
   }
