@@ -24,6 +24,8 @@ export interface Write {
 export class EntryWriter {
   readonly #options: EntriesOptions;
   readonly #tagCounters: TagCounters;
+  /** The highest mark of an operation whose failure has invalidated a key. */
+  #lastFailedMark = 0;
 
   constructor(options: EntriesOptions) {
     this.#options = options;
@@ -34,7 +36,7 @@ export class EntryWriter {
   write(write: Write): Promise<boolean> {
     const { journal, memory, connection, writeTimeoutMs } = this.#options;
     memory?.written(write.name, write.value, performance.now(), Number(write.ttlMs ?? Infinity));
-    const { mark } = journal;
+    const mark = journal.nextMark();
     const finish = (reply: unknown): boolean => {
       const isStored = this.#recordWrite(write, mark, reply);
       this.#options.errors.throwIfEnabled(reply);
@@ -50,7 +52,7 @@ export class EntryWriter {
     const { journal, memory, connection, errors, writeTimeoutMs } = this.#options;
     const now = performance.now();
     for (const { name, value, ttlMs } of writes) memory?.written(name, value, now, Number(ttlMs ?? Infinity));
-    const { mark } = journal;
+    const mark = journal.nextMark();
     const writeBatch = async (batch: readonly Write[]): Promise<boolean[]> => {
       const replies = await connection.requestAll(
         batch.map((write) => this.#toSet(write)),
@@ -65,12 +67,13 @@ export class EntryWriter {
 
   /** Resolves with `true` if the key existed. */
   deleteOne(name: string, prefix: string): Promise<boolean> {
-    const { memory, connection, writeTimeoutMs } = this.#options;
+    const { journal, memory, connection, writeTimeoutMs } = this.#options;
     memory?.deleted(name);
+    const mark = journal.nextMark();
     return connection.requestFor(
       ['UNLINK', name],
       writeTimeoutMs,
-      (reply) => this.#recordUnlink([name], prefix, reply) > 0,
+      (reply) => this.#recordUnlink([name], prefix, mark, reply) > 0,
     );
   }
 
@@ -139,7 +142,7 @@ export class EntryWriter {
       return true;
     }
     // With `throwOnErrors`, the caller learns of the failure, and would take a deleted entry for one that never existed.
-    if (!isTagState(name) && !errors.throwsOnErrors) journal.invalidate(name, prefix);
+    if (!isTagState(name) && !errors.throwsOnErrors) this.#invalidate(name, prefix, mark);
     void connection.flush();
     // Memory serves a value that Redis lacks only during an outage.
     if (connection.isAvailable || errors.throwsOnErrors) memory?.deleted(name);
@@ -148,26 +151,34 @@ export class EntryWriter {
   }
 
   async #unlink(names: readonly string[], prefix: string): Promise<number> {
-    const { connection, writeTimeoutMs } = this.#options;
+    const { journal, connection, writeTimeoutMs } = this.#options;
+    const mark = journal.nextMark();
     return await connection.requestFor(['UNLINK', ...names], writeTimeoutMs, (reply) =>
-      this.#recordUnlink(names, prefix, reply),
+      this.#recordUnlink(names, prefix, mark, reply),
     );
   }
 
-  #recordUnlink(names: readonly string[], prefix: string, reply: unknown): number {
+  #recordUnlink(names: readonly string[], prefix: string, mark: number, reply: unknown): number {
     const { journal, connection, errors, memory } = this.#options;
     if (!(reply instanceof Failure)) {
-      journal.deleted(names, clock.now());
+      // A delete replaces the failures of earlier operations. A later one may follow a write that has stored the key again.
+      const hasLaterOneFailed = this.#lastFailedMark > mark;
+      journal.deleted(names, clock.now(), hasLaterOneFailed ? mark : journal.mark);
       return Number(reply);
     }
     for (const name of names) {
-      journal.invalidate(name, prefix);
+      this.#invalidate(name, prefix, mark);
       // A read may have returned the value while the delete was pending.
       memory?.deleted(name);
     }
     void connection.flush();
     errors.throwIfEnabled(reply);
     return 0;
+  }
+
+  #invalidate(name: string, prefix: string, mark: number): void {
+    this.#lastFailedMark = Math.max(this.#lastFailedMark, mark);
+    this.#options.journal.invalidate(name, prefix);
   }
 }
 
