@@ -214,6 +214,46 @@ describe.each(libraries)('%s', (_, library) => {
     expect(await replies).toEqual([1, 'OK', 'QUEUED', null]);
   });
 
+  test.each([
+    [['WATCH a'], ['WATCH b'], null],
+    [['WATCH a'], ['SELECT 0'], null],
+    [['WATCH a', 'UNWATCH', 'WATCH b'], [], null],
+    [['WATCH a', 'MULTI', 'UNWATCH'], [], null],
+    [['WATCH a'], ['UNWATCH', 'WATCH b'], [1]],
+    [['WATCH'], [], [1]],
+  ])('after %j, a lost connection and %j, a transaction returns %j', async (before, after, result) => {
+    const client = await kinds.client(library, {});
+    const lose = await prepareLoss(client);
+    await send(client, ...before);
+    await lose();
+    const replies = await Promise.all(
+      [...after, 'MULTI', 'INCR a', 'EXEC'].map((line) => send(client, line)),
+    );
+    expect(replies.flat().at(-1)).toEqual(result);
+  });
+
+  test('multi().exec() does not run if only one of its WATCH commands was lost', async () => {
+    const client = await kinds.client(library, {});
+    const lose = await prepareLoss(client);
+    await send(client, 'WATCH a');
+    await lose();
+    const calls = [send(client, 'WATCH b'), client.multi().incr('a').exec()];
+    await expect(Promise.all(calls)).rejects.toThrow('reconnected after WATCH');
+    expect(await client.get('a')).toBeNull();
+  });
+
+  test.each([
+    [['MULTI', 'MULTI'], 'EXECABORT'],
+    [['MULTI', 'GET'], 'EXECABORT'],
+    [['MULTI refused'], 1],
+  ])('after the error reply in %j and a lost connection, a script returns %s', async (lines, outcome) => {
+    const client = await kinds.client(library, {});
+    const lose = await prepareLoss(client);
+    await send(client, ...lines);
+    await lose();
+    expect(await send(client, 'EVAL return(1) 0')).toEqual([outcome]);
+  });
+
   test('multi().exec() ends a transaction that sendCommand() has opened', async () => {
     const client = await kinds.client(library, {});
     const lose = await prepareLoss(client);
@@ -269,6 +309,16 @@ describe.each(libraries)('%s', (_, library) => {
       expect(await master.command('KEYS', '*')).toEqual(['later']);
     },
   );
+
+  test.each([
+    [[], 1],
+    [['INCR first'], 'EXECABORT'],
+  ])('if MULTI is aborted with %j behind it, the next command returns %s', async (queued, outcome) => {
+    const client = await kinds.client(library, {});
+    const multi = outcomeOf(client.sendCommand(['MULTI'], { abortSignal: AbortSignal.abort() }));
+    await Promise.all([multi, send(client, ...queued)]);
+    expect(await send(client, 'INCR second')).toEqual([outcome]);
+  });
 
   test('an aborted EXEC does not discard the transaction before its own', async () => {
     const client = await kinds.client(library, {});

@@ -1,6 +1,16 @@
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
-import { Batch, CircuitBreakerError, Decoder, Script, TimeoutError } from '@valkey/valkey-glide';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import {
+  Batch,
+  CircuitBreakerError,
+  ClosingError,
+  ConnectionError,
+  Decoder,
+  Script,
+  TimeoutError,
+  type GlideClient,
+} from '@valkey/valkey-glide';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { PrivateListener } from '../src/listener.ts';
 import { connect, resolverOf } from './support.ts';
 
 let cluster: Cluster;
@@ -50,6 +60,63 @@ test('close() right after a blocking command leaves no connection', async () => 
   process.nextTick(() => client.close());
   await popped;
   await eventually(async () => expect(await master.command('CLIENT', 'LIST')).not.toContain('name=worker'));
+});
+
+test('close() rejects the calls that wait and later ones, and ends a blocked one at once', async () => {
+  const client = connect(resolverOf(cluster), { inflightRequestsLimit: 1, clientName: 'closing' });
+  const calls = [client.blpop(['closing'], 0), client.rpush('closing', ['waiting'])];
+  await untilBlocked();
+  using close = vi.spyOn(PrivateListener.prototype, 'close');
+  client.close();
+  const outcomes = await Promise.allSettled([...calls, client.rpush('closing', ['later'])]);
+  expect(outcomes).toMatchObject(
+    Array.from({ length: 3 }, () => ({ reason: expect.any(ClosingError) as Error })),
+  );
+  // During a grace period, the server could still pop an item.
+  expect(close).toHaveBeenCalledWith(0);
+  await eventually(async () => expect(await master.command('CLIENT', 'LIST')).not.toContain('name=closing'));
+  expect(await master.command('EXISTS', 'closing')).toBe(0);
+});
+
+test('close() gives a write in flight time to reach the server', async () => {
+  const client = connect(resolverOf(cluster));
+  await client.ping();
+  using close = vi.spyOn(PrivateListener.prototype, 'close');
+  const written = Promise.allSettled([client.set('last', 'value')]);
+  client.close();
+  await written;
+  await eventually(() => expect(close).toHaveBeenCalled());
+  expect(close.mock.lastCall?.[0]).toBeGreaterThan(0);
+});
+
+describe('with `repeat`, after a lost connection', () => {
+  async function interrupt(send: (client: GlideClient) => Promise<unknown>): Promise<unknown> {
+    const client = connect(resolverOf(cluster), { repeat: true });
+    // A batch that has had its reply does not affect later calls.
+    await client.exec(new Batch(false).del(['repeated']), true);
+    const id = await client.clientId();
+    await master.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+    const outcome = send(client).catch((error: unknown) => error);
+    try {
+      await eventually(async () =>
+        expect(await master.command('CLIENT', 'LIST', 'ID', id)).toMatch(/flags=x?b/),
+      );
+      await master.command('CLIENT', 'KILL', 'ID', id);
+    } finally {
+      await master.command('CLIENT', 'UNPAUSE');
+    }
+    return await outcome;
+  }
+
+  test('a command is resent', async () => {
+    expect(await interrupt((client) => client.incr('repeated'))).toBe(1);
+  });
+
+  test.each([true, false])('a batch is in doubt, and is not resent (atomic: %s)', async (isAtomic) => {
+    const error = await interrupt((client) => client.exec(new Batch(isAtomic).incr('repeated'), true));
+    expect(error).toBeInstanceOf(ConnectionError);
+    expect([error, await master.command('GET', 'repeated')]).toMatchObject([{ code: 'IN_DOUBT' }, null]);
+  });
 });
 
 describe('after `requestTimeout`', () => {

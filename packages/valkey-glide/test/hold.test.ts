@@ -80,15 +80,18 @@ test('nor the time from the first event of a failover until the hold', async () 
   expect(await read).toBeNull();
 });
 
-test('`masterTimeoutMs` rejects a held command with the reason, and the command is never sent', async () => {
-  const { client, master, abort } = await startHold({ masterTimeoutMs: 200 });
-  await expect(client.set('key', 'value')).rejects.toThrow(
-    'traffic is held because a failover is in progress',
-  );
-  abort();
-  await eventually(() => client.ping());
-  expect(master.data.size).toBe(0);
-});
+test.each(['primary', 'preferReplica'] as const)(
+  '`masterTimeoutMs` rejects a held write with the reason, and it is never sent (readFrom: %s)',
+  async (readFrom) => {
+    const { client, master, abort } = await startHold({ masterTimeoutMs: 200, readFrom });
+    await expect(client.set('key', 'value')).rejects.toThrow(
+      'traffic is held because a failover is in progress',
+    );
+    abort();
+    await eventually(() => client.ping());
+    expect(master.data.size).toBe(0);
+  },
+);
 
 test('a short `masterTimeoutMs` does not reject a command that was sent before the hold', async () => {
   const options = { masterTimeoutMs: 200, requestTimeout: 60_000 };
@@ -144,6 +147,21 @@ test('a WAIT from the hold of a lossy failover confirms nothing', async () => {
   failOver();
   expect(await Promise.all(calls)).toEqual(['OK', 0, 0, ['OK', 0]]);
   expect(await client.wait(1, 0)).toBe(1);
+});
+
+test('a WAIT from the hold of an aborted failover keeps its reply', async () => {
+  const { client, master, abort } = await startHold({});
+  master.reply('wait', ':1\r\n');
+  const confirmed = client.wait(1, 0);
+  abort();
+  expect(await confirmed).toBe(1);
+});
+
+test('with `readReplicas`, a read does not overtake a held write', async () => {
+  const { client, abort } = await startHold({ readReplicas: { afterWriteMs: 60_000 } });
+  const calls = [client.set('key', 'value'), client.get('key')];
+  abort();
+  expect(await Promise.all(calls)).toEqual(['OK', 'value']);
 });
 
 test('a held command is rejected if the resolver is closed', async () => {

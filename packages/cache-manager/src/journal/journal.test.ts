@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Journal } from './journal.ts';
+import { Journal, maxPendingPatterns } from './journal.ts';
 
 const settings = { maxKeys: 3, windowMs: 1000 };
 
@@ -166,6 +166,61 @@ describe('Journal', () => {
     expect(replay(journal)).toEqual([]);
     journal.requeueRecentDeletes(10, 0);
     expect(replay(journal)).toEqual(['n::a']);
+  });
+
+  it.each([{ prefix: 'm::' }, { prefix: 'n::', glob: 'b*' }])(
+    'keeps a stale key outside the failed range %j',
+    (range) => {
+      const journal = new Journal(settings);
+      journal.invalidate('n::a', 'n::');
+      journal.clearFailed(range);
+      expect(replay(journal)).toEqual(['n::a']);
+    },
+  );
+
+  it.each<[string, (journal: Journal) => void]>([
+    ['a failover', (journal) => journal.requeueRecentDeletes(0, 0)],
+    ['a failed replay', (journal) => journal.settle(['n::a'], 'failed', 0)],
+  ])('keeps a key that %s has invalidated during a write', (_, invalidate) => {
+    const journal = new Journal(settings);
+    journal.deleted(['n::a'], 0);
+    const { mark } = journal;
+    invalidate(journal);
+    journal.written('n::a', mark);
+    expect(replay(journal)).toEqual(['n::a']);
+  });
+
+  it('repeats the scans of all recent filters if a lossy failover follows a lossless one', () => {
+    const journal = new Journal(settings);
+    for (const prefix of ['m::', 'n::']) for (const key of 'abcd') journal.invalidate(prefix + key, prefix);
+    for (const range of journal.ranges()) journal.cleared(range, 0, journal.mark);
+    journal.requeueRecentDeletes(0, Infinity);
+    expect(prefixes(journal)).toEqual([]);
+    journal.requeueRecentDeletes(0, 0);
+    expect(prefixes(journal)).toEqual(['m::', 'n::']);
+  });
+
+  it('repeats a clear() however many patterns have followed it', () => {
+    const journal = new Journal(settings);
+    journal.cleared({ prefix: 'm::' }, 0, 0);
+    for (let id = 0; id < maxPendingPatterns; id++) journal.cleared({ prefix: 'n::', glob: `${id}` }, 0, 0);
+    journal.requeueRecentDeletes(0, 0);
+    expect([prefixes(journal)[0], journal.size]).toEqual(['m::', maxPendingPatterns + 1]);
+  });
+
+  it('copies its pending keys, those that it is replaying, and its ranges', () => {
+    const journal = new Journal(settings);
+    for (const key of 'ab') journal.invalidate(`n::${key}`, 'n::');
+    journal.take(1);
+    journal.clearFailed({ prefix: 'm::' });
+    const copy = journal.copyPending();
+    expect([journal.size, replay(copy), prefixes(copy)]).toEqual([3, ['n::a', 'n::b'], ['m::']]);
+  });
+
+  it('invalidates no other key beyond maxKeys if it is exact', () => {
+    const journal = new Journal({ ...settings, isExact: true });
+    for (const key of 'abcd') journal.invalidate(key, '');
+    expect([replay(journal), prefixes(journal)]).toEqual([['a', 'b', 'c', 'd'], []]);
   });
 
   it('remembers at most maxKeys successful deletes', () => {

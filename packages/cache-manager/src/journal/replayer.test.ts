@@ -4,6 +4,18 @@ import type { RequestQueue } from '../redis/request-queue.ts';
 import { Journal } from './journal.ts';
 import { Replayer } from './replayer.ts';
 
+function createReplayer(journal: Journal, request: (command: string[]) => Promise<unknown>): Replayer {
+  const queue = { request } as unknown as RequestQueue;
+  return new Replayer({
+    queue,
+    journal,
+    layout: layouts.keyv('::'),
+    prefixes: { ofClient: '', ofStore: '', ignored: '' },
+    timeoutMs: 500,
+    onRejected() {},
+  });
+}
+
 it('a replay reads the journal once, and ends although further writes fail during each round trip', async () => {
   const journal = new Journal({ maxKeys: 10_000, windowMs: 1000 });
   for (let id = 0; id < 1200; id++) journal.invalidate(`n::${id}`, 'n::');
@@ -14,16 +26,17 @@ it('a replay reads the journal once, and ends although further writes fail durin
     if (++requests < 100) journal.invalidate(`n::later:${requests}`, 'n::');
     return 0;
   };
-  const queue = { request } as unknown as RequestQueue;
-  const replayer = new Replayer({
-    queue,
-    journal,
-    layout: layouts.keyv('::'),
-    prefixes: { ofClient: '', ofStore: '', ignored: '' },
-    timeoutMs: 500,
-    onRejected() {},
-  });
+  const replayer = createReplayer(journal, request);
   expect([await replayer.replay(), requests, replayer.count]).toEqual(['done', 3, 1200]);
   expect(take).toHaveBeenCalledOnce();
   expect(await journal.isInvalid('n::later:1')).toBe(true);
+});
+
+it('a recovery with an empty journal fails on a replica, whose values may be stale', async () => {
+  const replayer = createReplayer(new Journal({ maxKeys: 10, windowMs: 1000 }), async ([, key]) => {
+    throw new Error(
+      key ? "READONLY You can't write against a read only replica." : 'ERR wrong number of arguments',
+    );
+  });
+  expect(await replayer.replay({ probe: true })).toBe('failed');
 });
