@@ -103,7 +103,43 @@ export const unsynchronizedFormerMaster: Omit<History, 'seed'> = withFaults(2, 3
   { afterMs: 2300, fault: { at: 'node', which: 1, what: 'freeze' } },
 ]);
 
+/** A hangs, and the leader crashes at its announcement. Both return together, after the hold has expired. */
+export const lateAnnouncement: Omit<History, 'seed'> = withFaults(3, 4800, [
+  { afterMs: 200, fault: { at: 'step', step: '+promoted-slave', whom: 'leader', what: 'crash' } },
+  { afterMs: 0, fault: { at: 'node', which: 0, what: 'freeze' } },
+]);
+
+/** A replica is away until it no longer counts. Two seconds after its return, A crashes, and the lagging B is promoted. */
+const withReturningReplica = (which: number, hasBackup: boolean): Omit<History, 'seed'> => {
+  const base = withFaults(hasBackup ? 2 : 3, 3000, [
+    { afterMs: 200, fault: { at: 'node', which, what: 'freeze' } },
+    { afterMs: 4500, fault: { at: 'node', which, what: 'thaw' } },
+    { afterMs: 2000, fault: { at: 'node', which: 0, what: 'crash' } },
+  ]);
+  return {
+    ...base,
+    setup: { ...base.setup, hasBackup, lagsMs: [0, 400, 0] },
+    writers: [{ ...stream, client: 'durable', everyMs: 100 }],
+  };
+};
+
+export const otherReplicaReturns: Omit<History, 'seed'> = withReturningReplica(2, false);
+export const replicaReturnsBesideBackup: Omit<History, 'seed'> = withReturningReplica(1, true);
+
+export const deniedSentinelMaster: Finding = history({
+  setup: { ...setup, deniesSentinelMaster: true, geography: near },
+});
+
+export const stallIntoHiddenFailover: Finding = history({
+  setup: deniedSentinelMaster.setup,
+  failovers: [
+    failover({ stalls: [stall('+selected-slave', 'callback', { promotions: 2, ms: 50 })] }),
+    failover(),
+  ],
+});
+
 export const findings = (seed: number): Readonly<Record<string, Finding>> => ({
+  'a report without SENTINEL MASTER ends the hold': deniedSentinelMaster,
   'a former master is not counted': history({
     options: { refreshIntervalMs: 30_000 },
     writers: [{ ...stream, client: 'durable', everyMs: 50 }],

@@ -6,9 +6,14 @@ import type { Change, Observation, Topology } from '../../src/topology/state/top
 import { realSubject, type Subject } from './client/load-core.ts';
 import type { Invariant } from './checkers/invariants.ts';
 import {
+  deniedSentinelMaster,
+  lateAnnouncement,
   longStall,
+  otherReplicaReturns,
+  replicaReturnsBesideBackup,
   sentinelSetUpAgain,
   stallAtSecondSelection,
+  stallIntoHiddenFailover,
   unreachableEarlierLeader,
   unsynchronizedFormerMaster,
 } from './findings.ts';
@@ -85,6 +90,12 @@ const concluding = (outcome: 'has-run' | 'may-have-run' | 'not-run'): Subject =>
     outcomesOf(exchanges, evidence).map((one) =>
       one.exchange.reply?.isComplete ? { ...one, outcome } : one,
     ),
+});
+
+const neverCountingAgain = withStep((before, observation, now) => {
+  const [after, changes] = step(before, observation, now);
+  const promotableReplicas = Math.min(before.promotableReplicas || Infinity, after.promotableReplicas);
+  return [{ ...after, promotableReplicas }, changes];
 });
 
 class IgnoresUnfollow extends Followers {
@@ -353,6 +364,33 @@ export const mutants: readonly Mutant[] = [
     subject: stayingOn('B'),
   },
   {
+    what: 'the old master is used long after an announcement that follows an expired hold',
+    breaks: 'no write is lost',
+    fixed: lateAnnouncement,
+    subject: stayingOn('A'),
+  },
+  {
+    what: 'a report without SENTINEL MASTER counts as proof that no failover runs',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: { ...deniedSentinelMaster, start: undefined },
+    subject: rewritingReports(() => ({ isComplete: true })),
+  },
+  {
+    what: 'a client that starts without SENTINEL MASTER uses the old master long after the announcement',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: { ...deniedSentinelMaster, start: { after: '+try-failover', delayMs: 0 } },
+    subject: stayingOn('A'),
+  },
+  {
+    what: 'a client that stalls into a second failover without SENTINEL MASTER ignores its announcement',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: { ...stallIntoHiddenFailover, start: undefined },
+    subject: stayingOn('B'),
+  },
+  {
     what: 'a handover is followed without a hold or a confirmation',
     breaks: 'no write is lost',
     kind: 'handover',
@@ -384,6 +422,18 @@ export const mutants: readonly Mutant[] = [
         ? { ...observation, role: { ...observation.role, silent: observation.role.online ?? [] } }
         : observation,
     ),
+  },
+  {
+    what: 'a replica confirms in place of another long after its return',
+    breaks: 'no write is lost',
+    fixed: otherReplicaReturns,
+    subject: neverCountingAgain,
+  },
+  {
+    what: 'a backup confirms alone after the promotable replica has returned',
+    breaks: 'no write is lost',
+    fixed: replicaReturnsBesideBackup,
+    subject: neverCountingAgain,
   },
   {
     what: 'a promoted replica is not counted once its leader is cut off',

@@ -56,6 +56,8 @@ export class Simulation {
   resolver: Resolver | undefined;
   /** The result of the resolver's last step. */
   topology: Topology | undefined;
+  /** When the resolver found its first master, and when it moved to each later one. */
+  readonly movedAt: number[] = [];
   onStep: ((topology: Topology) => void) | undefined;
   #reference: ReferenceClient | undefined;
   #remarks: ReadonlySet<string> = new Set(['not judged']);
@@ -207,6 +209,7 @@ export class Simulation {
       this.checker.checkFollowers(before);
       const [after, changes] = subject.step(before, observation, now);
       this.topology = after;
+      if (after.master?.host !== before.master?.host) this.movedAt.push(this.world.clock.now);
       this.checker.checkTransition({ before, observation, after, changes, now });
       this.onStep?.(after);
       return [after, changes];

@@ -74,7 +74,9 @@ function lossOf(
     run.lineage.slice(-1).find((promotion) => !master.lineage.includes(promotion));
   const isUnreplicated = next?.failover?.master === run.node.name && run.at < next.at;
   const isShared = reference?.shares(run) ?? false;
-  return { simulation, write, repliedAt: write.repliedAt ?? 0, run, next, undone, isUnreplicated, isShared };
+  const wasNamed = reference?.wasNamed(run) ?? false;
+  const { repliedAt = 0 } = write;
+  return { simulation, write, repliedAt, run, next, undone, isUnreplicated, isShared, wasNamed };
 }
 
 /** A former master that has not been demoted needs no promotion, so an early move follows its selection. */

@@ -19,6 +19,8 @@ export class ReferenceClient {
   #majorityMaster = 'A';
   #isConnected = true;
   readonly #uses: { readonly node: RedisNode; readonly from: number; to: number }[] = [];
+  /** The master of the sentinels' majority at each sample, even if the client reached no sentinel. */
+  readonly #named: { readonly node: RedisNode | undefined; readonly at: number }[] = [];
 
   constructor(world: Deployment) {
     this.#world = world;
@@ -35,6 +37,13 @@ export class ReferenceClient {
     );
   }
 
+  /** Whether the majority named the node at the time of the write, or just before it. */
+  wasNamed(run: Run): boolean {
+    return this.#named.some(
+      ({ node, at }) => node === run.node && at <= run.at && run.at <= at + toleranceMs,
+    );
+  }
+
   #update(): void {
     const { sentinels, nodes, clock, network } = this.#world;
     const running = sentinels.filter(({ state }) => state === 'up');
@@ -42,7 +51,9 @@ export class ReferenceClient {
       running.filter(test).length >= majorityOf(running.length);
     const before = this.#world.node(this.#majorityMaster);
     const canAsk = running.some(({ name }) => network.isOpen(client, name));
-    const node = nodes.find(({ name }) => canAsk && isMajority((one) => one.namedMaster === name)) ?? before;
+    const named = nodes.find(({ name }) => isMajority((one) => one.namedMaster === name));
+    this.#named.push({ node: named, at: clock.now });
+    const node = canAsk && named ? named : before;
     this.#majorityMaster = node.name;
     this.#isConnected =
       canAsk || (this.#isConnected && node.state !== 'down' && network.isOpen(client, node.name));

@@ -154,6 +154,7 @@ export const plannedHistories: fc.Arbitrary<PlannedHistory> = fc.record({
       fullSyncMs: fc.constantFrom(50, 50, 5000),
       configEpoch: between(0, 1),
       deniesWait: sometimes(8, fc.constant(true), false),
+      deniesSentinelMaster: sometimes(8, fc.constant(true), false),
       geography: geographies,
     },
     {

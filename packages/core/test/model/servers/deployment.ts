@@ -23,6 +23,8 @@ export interface Setup {
   readonly hasBackup?: boolean;
   /** Whether the user may not run `WAIT`. */
   readonly deniesWait?: boolean;
+  /** Whether the user may not run `SENTINEL MASTER`. */
+  readonly deniesSentinelMaster?: boolean;
   /** Another application writes to every master at this interval. */
   readonly writeEveryMs?: number | undefined;
   /** How long a full synchronization takes. Default 50. */
@@ -38,6 +40,14 @@ export interface Setup {
 export interface TriggeredFault {
   readonly channel: string;
   readonly inject: (leader: Sentinel) => void;
+}
+
+/** `+convert-to-slave`: a sentinel's `REPLICAOF` to a second master, which runs it `at` a later time. */
+interface Conversion {
+  readonly name: string;
+  readonly of: string;
+  readonly sentAt: number;
+  readonly at: number;
 }
 
 /** A simulated deployment: nodes A, B, …, of which A starts as the master, and sentinels s1, s2, …. */
@@ -60,6 +70,9 @@ export class Deployment {
   readonly reconfiguredAt: number[] = [];
   /** When an operator, or a sentinel that had missed a failover, made which node a replica. */
   readonly demotions: { readonly name: string; readonly of: string; readonly at: number }[] = [];
+  readonly conversions: Conversion[] = [];
+  /** When a sentinel was set up again with `SENTINEL REMOVE` and `MONITOR`. */
+  readonly setUpAgainAt: number[] = [];
   /** The tags that have reached a replica. */
   readonly replicated: Set<string> = new Set<string>();
   socketCount = 0;

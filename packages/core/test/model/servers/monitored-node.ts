@@ -184,7 +184,11 @@ export class MonitoredNode {
         ? [4 * world.timings.helloMs, '+convert-to-slave']
         : [world.timings.failoverTimeoutMs, '+fix-slave-config'];
     if (now - Math.max(this.#roleSince, this.#lastDownAt) <= afterMs) return;
-    this.send(() => this.node.replicate(master.node.name));
+    this.send(() => {
+      const { name, isMaster, now: at } = this.node;
+      if (isMaster) world.conversions.push({ name, of: master.node.name, sentAt: now, at });
+      this.node.replicate(master.node.name);
+    });
     this.#sentinel.announce(channel, this.node.name);
   }
 }

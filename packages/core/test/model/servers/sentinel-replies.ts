@@ -26,6 +26,8 @@ export function replyOfSentinel(
     case 'GET-MASTER-ADDR-BY-NAME':
       return encode([sentinel.namedMaster, `${watchedMaster.node.address.port}`]);
     case 'MASTER':
+      if (world.setup.deniesSentinelMaster)
+        return "-NOPERM User app has no permissions to run the 'sentinel|master' command\r\n";
       return map(
         Object.assign(watchedMaster.row(failover ? 'master,failover_in_progress' : 'master'), {
           'failover-state': failover?.state,

@@ -150,7 +150,10 @@ export class Sentinel extends Server {
     if (this.failover) this.world.network.faults.note(affecting(this.name));
     this.peers.clear();
     this.vote = undefined;
-    if (to !== undefined) this.configEpoch = 0;
+    if (to !== undefined) {
+      this.configEpoch = 0;
+      this.world.setUpAgainAt.push(this.now);
+    }
     this.#monitor(to ?? this.master, []);
     this.announce(to === undefined ? '+reset-master' : '+monitor');
   }

@@ -86,7 +86,7 @@ export abstract class Server {
     let reveals: Failover | undefined;
     for (let next; !connection.wait && (next = connection.commands.shift());) {
       text += this.execute(connection, next);
-      if (next[1] === 'MASTER') reveals = this.failover;
+      if (next[1] === 'MASTER' && !this.world.setup.deniesSentinelMaster) reveals = this.failover;
     }
     if (text) connection.send(text, reveals);
   }
