@@ -21,7 +21,10 @@ export function parseReplicaSelector(prefer: ReplicaSelector | undefined): Repli
 
 /** The option `durable`: a write succeeds only after replicas have acknowledged it. */
 export interface DurableOptions {
-  /** How many replicas must have a write. `'all'`: every one that is up, so give them the same `replica-priority`. Default: 1. */
+  /**
+   * How many replicas must have a write. Give all replicas the same `replica-priority`. `'all'` means every one that is
+   * up, so a replica that stops blocks the client for up to `timeoutMs`. Default: 1.
+   */
   readonly replicas?: number | 'all' | undefined;
   /** How long to wait for the acknowledgments, in milliseconds. Default 500. */
   readonly timeoutMs?: number | undefined;
