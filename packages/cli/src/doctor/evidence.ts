@@ -1,12 +1,15 @@
+import { isIP } from 'node:net';
 import { pauseOf } from '../pause/state.ts';
 import { list } from './format.ts';
 import { isFailingOver, masterState } from './master-state.ts';
 import {
   addressesOf,
+  countUnlistedReplicas,
   isConnected,
   isDown,
   isQueryable,
   masterOf,
+  monitoringSentinels,
   type NodeSnapshot,
   replicasOf,
   type Snapshot,
@@ -101,8 +104,22 @@ export const onlineReplica: Evidence = evidence('the master lists no replica as 
 export const everyLink: Evidence = (snapshot) => {
   const running = replicasOf(snapshot).filter((node) => !isDown(snapshot, node));
   if (running.length === 0) return 'no replica is known to be running';
-  const unknown = running.filter(
-    (node) => node.info.get('master_link_status') !== 'up' && !isConnected(snapshot, node),
-  );
-  return unknown.length > 0 ? `the replication link of ${list(addressesOf(unknown))} is unknown` : undefined;
+  const unknown = running.filter((node) => !isLinkedToMaster(snapshot, node));
+  if (unknown.length > 0) return `the replication link of ${list(addressesOf(unknown))} is unknown`;
+  const unlisted = Math.min(...monitoringSentinels(snapshot).map(countUnlistedReplicas));
+  const online = masterOf(snapshot)?.replicas.filter((row) => row.get('state') === 'online') ?? [];
+  const isMissing = unlisted > 0 && online.length < running.length + unlisted;
+  return isMissing ? 'a replica that the sentinels do not list may be disconnected' : undefined;
+};
+
+/** The replication ID shows where a link leads, under any of the master's addresses. */
+function isLinkedToMaster(snapshot: Snapshot, node: NodeSnapshot): boolean {
+  const hasSameId = node.info.get('master_replid') === masterOf(snapshot)?.info.get('master_replid');
+  return isConnected(snapshot, node) || (node.info.get('master_link_status') === 'up' && hasSameId);
+}
+
+/** A master that is monitored by its host name gets a second address unless it announces that name. */
+export const announcedHost: Evidence = (snapshot) => {
+  const isHostName = isIP(masterOf(snapshot)?.address.host ?? '') === 0;
+  return isHostName ? fromMaster('CONFIG GET')(snapshot) : undefined;
 };

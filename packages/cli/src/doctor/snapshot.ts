@@ -171,6 +171,14 @@ export function viewsOf(snapshot: Snapshot, { address }: NodeSnapshot): Row[] {
   );
 }
 
+/** The replicas that a sentinel knows but does not list: `SENTINEL REPLICAS` is denied, or they have `replica-announced no`. */
+export function countUnlistedReplicas({
+  master,
+  replicas,
+}: Pick<SentinelSnapshot, 'master' | 'replicas'>): number {
+  return Math.max(0, (toNumber(master.get('num-slaves')) ?? 0) - replicas.length);
+}
+
 /** Whether the master lists an online replica at this address. The address may still be unreachable for others. */
 export function isConnected(snapshot: Snapshot, { address }: NodeSnapshot): boolean {
   const rows = masterOf(snapshot)?.replicas ?? [];

@@ -20,6 +20,7 @@ const everyNode = (change: Partial<NodeSnapshot>): Partial<Snapshot> =>
 const everySentinel = (change: Partial<SentinelSnapshot>): Partial<Snapshot> =>
   sentinels({ 1: change, 2: change, 3: change });
 const withoutInfo = { info: row({}), replicas: [] };
+const byName = { host: 'redis-1', port: 6379 };
 const dead = { ...withoutInfo, failure: unreachable };
 const markedDown = (ip: string) => replicaRow(ip, { flags: 's_down,slave' });
 
@@ -49,6 +50,28 @@ test.each<[string, Partial<Snapshot>, string | undefined]>([
     'no replica is known to be running',
   ],
   ['replica-link', nodes({ '10.0.0.2': withoutInfo }), undefined],
+  [
+    'replica-link',
+    nodes({
+      '10.0.0.1': { replicas: [] },
+      '10.0.0.2': { info: row({ master_link_status: 'up', master_replid: 'other' }) },
+    }),
+    'the replication link of 10.0.0.2:6379 is unknown',
+  ],
+  [
+    'replica-link',
+    settings({ 'num-slaves': 3 }),
+    'a replica that the sentinels do not list may be disconnected',
+  ],
+  ['second-address', everyNode({ config: row({}) }), undefined],
+  [
+    'second-address',
+    {
+      ...nodes({ '10.0.0.1': { address: byName, config: row({}) } }),
+      ...everySentinel({ masterAddress: byName }),
+    },
+    'CONFIG GET failed on the master',
+  ],
   ['persistence', nodes({ '10.0.0.2': { config: row({}) } }), undefined],
   [
     'server-rights',

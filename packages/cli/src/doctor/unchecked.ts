@@ -1,4 +1,5 @@
 import {
+  announcedHost,
   everyLink,
   type Evidence,
   fromMaster,
@@ -21,7 +22,7 @@ export const requiredEvidence: Readonly<Record<string, readonly Evidence[]>> = {
   'stale-master': [fromNode('ROLE')],
   'master-address': [],
   'second-name': [fromSentinel('INFO')],
-  'second-address': [fromSentinel('SENTINEL REPLICAS')],
+  'second-address': [fromSentinel('SENTINEL REPLICAS'), announcedHost],
   'node-down': [fromSentinel('SENTINEL REPLICAS')],
   'false-alarm': [fromSentinel('SENTINEL MASTER'), queryableNode],
   'refuses-writes': [fromMaster('INFO')],
