@@ -109,13 +109,17 @@ describe.concurrent('the request for a failover', () => {
     expect([fakes.requests(), fakes.lines]).toEqual([1, []]);
   });
 
-  it('warns if every check is denied', async () => {
-    await using fakes = await startFakes();
-    for (const command of ['sentinel master', 'sentinel replicas']) fakes.reply(command, denied);
-    fakes.master.reply('info', denied);
-    await requestFailover(fakes.context);
-    expect([fakes.requests(), fakes.lines]).toEqual([1, [expect.stringContaining('it is unknown')]]);
-  });
+  it.each([denied, undefined])(
+    'warns if the replicas cannot be counted, with INFO replaced by %j',
+    async (info) => {
+      await using fakes = await startFakes();
+      for (const command of ['sentinel master', 'sentinel replicas']) fakes.reply(command, denied);
+      fakes.master.replicas = [fakes.replica];
+      fakes.master.reply('info', info);
+      await requestFailover(fakes.context);
+      expect([fakes.requests(), fakes.lines]).toEqual([1, [expect.stringContaining('it is unknown')]]);
+    },
+  );
 
   it.each([
     ['INPROG', 1],

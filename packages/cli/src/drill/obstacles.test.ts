@@ -62,5 +62,15 @@ it.each([
   [[], 'no replica is connected to the master'],
 ])('a master whose replicas are %j', (states, reason) => {
   const info = new Map(states.map((state, i) => [`slave${i}`, `ip=10.0.0.${i},port=6379,state=${state}`]));
-  expect(findObstacleAtMaster(info)?.reason).toBe(reason);
+  expect(findObstacleAtMaster(info, [])?.reason).toBe(reason);
+});
+
+it.each<[string, Row[], 'wait' | 'start']>([
+  ['none is listed', [], 'wait'],
+  ['the listed one has the link', [replicaRow('10.0.0.2')], 'wait'],
+  ['the listed one is down', [replicaRow('10.0.0.3', { flags: 'slave,s_down' })], 'start'],
+])('one of two replicas is connected, and %s', (_, replicas, action) => {
+  const info = new Map([['slave0', 'ip=10.0.0.2,port=6379,state=online']]);
+  const sentinel = aSentinel(1, { master: masterRow({ 'num-slaves': 2 }), replicas });
+  expect(findObstacleAtMaster(info, [sentinel])?.action ?? 'start').toBe(action);
 });

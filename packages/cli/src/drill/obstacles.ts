@@ -3,7 +3,7 @@ import { formatAddress } from '@switchmaster/core';
 import { parseMasterView, parseReplicaView, replicaExclusion } from '@switchmaster/core/internal';
 import { list } from '../doctor/format.ts';
 import { listedTwice } from '../doctor/listed-twice.ts';
-import { hasFlag, isRowOf, type SentinelSnapshot } from '../doctor/snapshot.ts';
+import { countUnlistedReplicas, hasFlag, isRowOf, type SentinelSnapshot } from '../doctor/snapshot.ts';
 import { parseFields, type Row, toAddress } from '../replies.ts';
 
 /** A sentinel's replies to `SENTINEL MASTER` and `SENTINEL REPLICAS`. The reply to a denied command is empty. */
@@ -28,11 +28,23 @@ export function findObstacle(sentinels: readonly SentinelReplies[]): Obstacle | 
 }
 
 /** Checks the master's `INFO replication`, for replicas that the sentinels do not list. */
-export function findObstacleAtMaster(info: Row): Obstacle | undefined {
+export function findObstacleAtMaster(info: Row, sentinels: readonly SentinelReplies[]): Obstacle | undefined {
   const replicas = [...info].filter(([key]) => /^slave\d+$/.test(key)).map(([, text]) => parseFields(text));
   if (replicas.length === 0) return wait('no replica is connected to the master');
   const behind = replicas.find((row) => row.get('state') !== 'online');
-  return behind && wait(`${labelOf(behind)} is still synchronizing`);
+  if (behind) return wait(`${labelOf(behind)} is still synchronizing`);
+  if (sentinels.every((one) => replicas.length >= expectedLinks(one))) return undefined;
+  return wait(
+    'a replica is not connected to the master, and may be promotable (SENTINEL REPLICAS is denied, or omits it)',
+  );
+}
+
+/** Nothing shows that an unlisted replica is down or has priority 0, so each needs a link. */
+function expectedLinks(sentinel: SentinelReplies): number {
+  const linked = sentinel.replicas.filter(
+    (row) => row.get('master-link-status') === 'ok' && !hasFlag(row, 's_down', 'disconnected'),
+  );
+  return linked.length + countUnlistedReplicas(sentinel);
 }
 
 export function wait(reason: string): Obstacle {

@@ -17,7 +17,7 @@ export interface Readiness {
   /** The sentinels that replied. Only these may lead the failover, because each selects from its own list. */
   readonly sentinels: readonly NodeAddress[];
   /** Set if the user may not run the commands that show the state of the replicas. */
-  readonly isUnchecked?: true;
+  readonly isUnchecked?: boolean;
 }
 
 /** Waits until every replica that the sentinels can promote has synchronized. Throws if a failover stays unsafe. */
@@ -49,7 +49,8 @@ async function check(target: DrillTarget): Promise<Readiness | Obstacle> {
   using master = await target.servers.connect('node', target.master);
   const info = await query(master, 'INFO', 'replication');
   if (info instanceof ReplyError) return { sentinels, isUnchecked: true };
-  return findObstacleAtMaster(parseInfo(info)) ?? { sentinels };
+  const isCountUnknown = replies.every((one) => !one.master.has('num-slaves'));
+  return findObstacleAtMaster(parseInfo(info), replies) ?? { sentinels, isUnchecked: isCountUnknown };
 }
 
 interface Listing extends SentinelReplies {
