@@ -74,7 +74,7 @@ it.each<[InstanceFields, number, string]>([
   [{}, 0, 'could not be checked'],
   [{ 'role-reported': 'master' }, 1, 'is a second master'],
   [{ 'slave-priority': 1_000_100 }, 1, 'has a temporary'],
-  [{ 'role-reported': 'master', flags: 'slave,s_down' }, 0, 'Repaired'],
+  [{ 'role-reported': 'master', flags: 'slave,s_down' }, 0, 'repaired'],
 ])(
   'repair, with an unreachable node that is listed with %j, exits with %i',
   async (fields, expected, text) => {
@@ -82,8 +82,8 @@ it.each<[InstanceFields, number, string]>([
     const { host, port } = fakes.replica;
     for (const one of fakes.sentinels) one.replicas = [{ host, port, fields }];
     await fakes.replica.close();
-    const { code, stdout } = await fakes.run('repair --yes');
-    expect([code, stdout]).toEqual([expected, expect.stringContaining(text)]);
+    const { code, stdout, stderr } = await fakes.run('repair --yes --json');
+    expect([code, stdout + stderr]).toEqual([expected, expect.stringContaining(text)]);
   },
 );
 

@@ -28,7 +28,7 @@ import { bulletList, wrap } from '../wrap.ts';
 import { applyFix, describeFix } from './apply.ts';
 import { endOutage, type Recovery, recoveryFor, restartFinding, takeSnapshot } from './end-outage.ts';
 import { type Fix, planFixes, repairBlocker } from './fixes.ts';
-import { describeSuccess, uncheckedFailures } from './unchecked.ts';
+import { uncheckedFailures, uncheckedSettings } from './unchecked.ts';
 
 interface Options {
   readonly dryRun?: boolean;
@@ -226,10 +226,14 @@ function report(
   output: Output,
 ): ExitCode {
   const isRepaired = failures.length === 0;
+  const unchecked = uncheckedSettings(snapshot);
+  if (isRepaired && unchecked) output.note(`Warning: ${unchecked}`);
   output.json({ verdict: isRepaired ? 'repaired' : 'unfinished', remedies: fixesJson, reasons: failures });
   output.text(
     isRepaired
-      ? output.colors.green(describeSuccess(snapshot))
+      ? output.colors.green(
+          `Repaired: there is one master${unchecked ? '' : ', and the original settings are restored'}.`,
+        )
       : `${output.colors.red('Unfinished:')}\n${bulletList(failures, output.width).join('\n')}`,
   );
   return isRepaired ? exitCodes.ok : exitCodes.failed;

@@ -26,8 +26,8 @@ export function uncheckedFailures(snapshot: Snapshot): string[] {
   ];
 }
 
-/** The result of a repair without failures. It names the servers whose settings could not be read. */
-export function describeSuccess(snapshot: Snapshot): string {
+/** Names the running servers whose settings could not be read, if there are any. */
+export function uncheckedSettings(snapshot: Snapshot): string | undefined {
   const nodes = snapshot.nodes.filter(
     (node) => !node.config.has(pingPeriodSetting) && !isDown(snapshot, node),
   );
@@ -36,9 +36,7 @@ export function describeSuccess(snapshot: Snapshot): string {
     ...(areReplicasUnlisted(snapshot) ? ['the replicas'] : []),
     ...uncheckedSentinels(snapshot).labels,
   ];
-  return unchecked.length === 0
-    ? 'Repaired: there is one master, and the original settings are restored.'
-    : `Repaired: there is one master. The settings of ${list(unchecked)} could not be checked.`;
+  return unchecked.length > 0 ? `The settings of ${list(unchecked)} could not be checked.` : undefined;
 }
 
 function checkThroughSentinels(node: NodeSnapshot, snapshot: Snapshot): string[] {
@@ -63,7 +61,7 @@ function checkUnlistedReplicas(snapshot: Snapshot): string[] {
   const connected = masterOf(snapshot)?.replicas.length ?? 0;
   if (!areReplicasUnlisted(snapshot) || connected >= Math.max(...counts)) return [];
   return [
-    'there may be a second master: the master does not list every other node as its replica, and SENTINEL REPLICAS is denied. Allow it, and try again',
+    'there may be a second master: SENTINEL REPLICAS is denied, and not every other node is known to be a replica. Allow it, and try again',
   ];
 }
 
