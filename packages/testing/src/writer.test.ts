@@ -96,5 +96,6 @@ describe('a writer with a fake clock', () => {
     await vi.advanceTimersByTimeAsync(1000);
     await writer.stop();
     expect(writer.longestGapMs).toBe(400);
+    expect(performance.now() - writer.lastAckAt).toBe(1400);
   });
 });

@@ -156,7 +156,9 @@ export class Writer {
     const deadline = performance.now() + timeoutMs;
     while (this.#pending > 0 && performance.now() < deadline)
       await new Promise((resolve) => setTimeout(resolve, 5));
-    if (this.#pending > 0 || (wasWriting && this.#isFailing)) this.#recordGap();
+    if (this.#pending > 0) this.#recordGap();
+    else if (wasWriting && this.#isFailing)
+      this.#longestGapMs = Math.max(this.#longestGapMs, performance.now() - this.#lastAckAt);
   }
 
   /** Reads every acknowledged key with `read`, normally from the current master, and counts the missing ones. */
