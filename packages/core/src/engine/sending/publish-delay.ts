@@ -1,4 +1,4 @@
-import { waitUntil } from '../effects.ts';
+import { scheduleStep } from '../effects.ts';
 import type { Request } from '../protocol/request.ts';
 import { queuedCommands } from '../session/transaction.ts';
 import type { Engine } from '../state.ts';
@@ -16,7 +16,7 @@ export function awaitsSubscribers(engine: Engine, request: Request): boolean {
   if (engine.now >= until || request.retry?.reply) return false;
   // A transaction that began on the old master was restored with its messages.
   if (!isPublish(request) && !queuedCommands(engine.session.transaction).some(isPublish)) return false;
-  waitUntil(engine, until);
+  scheduleStep(engine, until);
   return true;
 }
 
