@@ -10,7 +10,7 @@ import { pollTargets } from '../topology/polling/poll-targets.ts';
 import { diagnose, diagnoseRejectedWrites, explain, isFatal } from '../topology/reporting/diagnosis.ts';
 import { readCandidates, type ReadCandidates } from '../topology/replicas/replicas.ts';
 import { toEvent, type SwitchEvent } from '../topology/reporting/events.ts';
-import { isUnannounced } from '../topology/holds/handover.ts';
+import { isHandoverPending } from '../topology/holds/handover.ts';
 import { confirmUntil, isPromotionPending, finishWithinMs } from '../topology/holds/pending-promotion.ts';
 import { readOnlyFirstMaster, readOnlyMaster } from '../topology/holds/few-replicas.ts';
 import type { FollowerCall } from '../topology/state/follower.ts';
@@ -76,7 +76,7 @@ export class MasterMonitor {
   readonly #cutOff = new CutOffTimeout();
   readonly #timer = new TickTimer(() => this.observe({ type: 'tick' }));
   #confirmsByOffsets = false;
-  #isUnannounced = false;
+  #isHandoverPending = false;
   /** The last result of {@link confirmedThrough} for the current topology. */
   #confirmed: { readonly node: NodeAddress; readonly through: number } | undefined;
   #loggedDiagnosis: string | undefined;
@@ -129,9 +129,9 @@ export class MasterMonitor {
     return this.#snapshot;
   }
 
-  /** The cached result of {@link isUnannounced}, which streams read for every command. */
-  get isUnannounced(): boolean {
-    return this.#isUnannounced;
+  /** The cached result of {@link isHandoverPending}, which streams read for every command. */
+  get isHandoverPending(): boolean {
+    return this.#isHandoverPending;
   }
 
   /** Returns {@link safeUntil}. The reply check calls this before it accepts a reply. */
@@ -304,7 +304,7 @@ export class MasterMonitor {
     this.#topology = topology;
     this.#confirmed = undefined;
     this.#cutOff.update(topology);
-    this.#isUnannounced = isUnannounced(topology, at);
+    this.#isHandoverPending = isHandoverPending(topology, at);
     this.#nodeMonitors.set(pollTargets(topology, at));
     this.#timer.schedule(topology, at);
     if (!hasSameInputs(topology, before)) this.#refreshSnapshot();

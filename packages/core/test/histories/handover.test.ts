@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { NodeAddress } from '../../src/address.ts';
-import { isUnannounced } from '../../src/topology/holds/handover.ts';
+import { isHandoverPending } from '../../src/topology/holds/handover.ts';
 import { diagnose } from '../../src/topology/reporting/diagnosis.ts';
 import { dialTarget } from '../../src/topology/reporting/dial-target.ts';
 import type { Settings } from '../../src/topology/state/topology.ts';
@@ -92,7 +92,7 @@ test.each<[string, boolean, ObservationAt[], Partial<Settings>]>([
   ['`hold` is `false`', false, [], { holdTimeoutMs: undefined }],
 ])('if %s, a replica confirms each write: %s', (_, expected, observations, settings) => {
   const { end } = runHistory([...handedOver, [200, ...observations]], settings);
-  expect(isUnannounced(end, 200)).toBe(expected);
+  expect(isHandoverPending(end, 200)).toBe(expected);
 });
 
 test.each([

@@ -400,7 +400,7 @@ export const mutants: readonly Mutant[] = [
     what: 'no replica confirms the writes after a handover',
     breaks: 'no write is lost',
     kind: 'handover',
-    subject: { ...realSubject, isUnannounced: () => false },
+    subject: { ...realSubject, isHandoverPending: () => false },
   },
   {
     what: 'every write that waits for a move is resent',

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as clock from '../../src/clock.ts';
-import { confirmUntilBrand, unannouncedBrand } from '../../src/cross-copy.ts';
+import { confirmUntilBrand, handoverPendingBrand } from '../../src/cross-copy.ts';
 import type { Resolver } from '../../src/index.ts';
 import { factsOf, remainingPublishDelayMs } from '../../src/stream/facts.ts';
 import { toEvent } from '../../src/topology/reporting/events.ts';
@@ -29,8 +29,8 @@ test.each([
   ['a handover', true, -Infinity, [Infinity, true]],
   ['a failover after a handover', true, Infinity, [Infinity, false]],
   ['neither', false, -Infinity, [-Infinity, false]],
-])('streams learn why replicas must confirm writes: %s', (_, isUnannounced, until, expected) => {
-  const methods = { [unannouncedBrand]: () => isUnannounced, [confirmUntilBrand]: () => until };
+])('streams learn why replicas must confirm writes: %s', (_, isHandoverPending, until, expected) => {
+  const methods = { [handoverPendingBrand]: () => isHandoverPending, [confirmUntilBrand]: () => until };
   const facts = factsOf(Object.assign(new EventEmitter(), methods) as unknown as Resolver);
   expect([facts.confirmUntil(), facts.isHandover()]).toEqual(expected);
 });

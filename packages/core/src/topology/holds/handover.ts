@@ -26,7 +26,7 @@ export function isOwnReplica(topology: Topology, named: ReportedMaster): boolean
 }
 
 /** Whether the sentinels still name the former master, which replicates from ours. */
-export function isUnannounced(topology: Topology, now: number): boolean {
+export function isHandoverPending(topology: Topology, now: number): boolean {
   if (topology.abandoned === undefined || topology.settings.standalone) return false;
   const named = announced(topology, now);
   return named !== undefined && isHandedOver(topology, named) && isOwnReplica(topology, named);

@@ -1,7 +1,7 @@
 import { outcomesOf } from '../../../src/engine/recovery/plan.ts';
 import { Followers } from '../../../src/resolver/followers.ts';
 import { nextDeadline, step } from '../../../src/topology/decisions.ts';
-import { isHandedOver, isUnannounced } from '../../../src/topology/holds/handover.ts';
+import { isHandedOver, isHandoverPending } from '../../../src/topology/holds/handover.ts';
 import { safeUntil } from '../../../src/topology/holds/safe-until.ts';
 import { admit } from '../../../src/topology/identity/membership.ts';
 import { isForeignNode } from '../../../src/topology/identity/node-identity.ts';
@@ -24,7 +24,7 @@ export const subject: {
   admit: typeof admit;
   isForeignNode: typeof isForeignNode;
   isHandedOver: typeof isHandedOver;
-  isUnannounced: typeof isUnannounced;
+  isHandoverPending: typeof isHandoverPending;
   outcomesOf: typeof outcomesOf;
   Followers: typeof Followers;
 } = {
@@ -34,7 +34,7 @@ export const subject: {
   admit,
   isForeignNode,
   isHandedOver,
-  isUnannounced,
+  isHandoverPending,
   outcomesOf,
   Followers,
 };
