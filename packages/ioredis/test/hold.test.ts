@@ -169,7 +169,7 @@ describe.each(clientsForLevel(libraries))('%s: while traffic is held', (_, clien
     const control = controlFailover(resolverOf(await startTestCluster(singleNode)));
     const Connector = FailoverConnector.bind(undefined, {
       lease: new ResolverLease(control.resolver),
-      credentials: [],
+      credentials: {},
     });
     const redis = track(new client({ Connector, autoResendUnfulfilledCommands: false } as never));
     await redis.ping();

@@ -20,18 +20,20 @@ export class Authentication {
   onAttempt(): void {
     const options = this.#options;
     if (!sameCredentials(credentialsIn(options), credentialsIn(this.#lastOptions))) this.identity = undefined;
-    for (const shared of this.#shared) shared?.add(options, this.#lastOptions);
+    this.#shared.node?.add(options, this.#lastOptions);
+    this.#shared.sentinel?.add(options, this.#lastOptions);
     this.#lastOptions = copyOf(options);
   }
 
   onAuth(credentials: Credentials): void {
     const isFromOptions = sameCredentials(credentials, credentialsIn(this.#options));
     this.identity = isFromOptions ? undefined : credentials;
-    if (!isFromOptions) this.#shared[0]?.accepted(credentials);
+    if (!isFromOptions) this.#shared.node?.accepted(credentials);
   }
 
   onClose(): void {
-    for (const shared of this.#shared) shared?.remove(this.#options);
+    this.#shared.node?.remove(this.#options);
+    this.#shared.sentinel?.remove(this.#options);
   }
 }
 

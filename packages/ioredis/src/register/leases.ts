@@ -23,7 +23,7 @@ export function sourceFor(all: SentinelOptions): ResolverSource {
     resolverOptions(options, { node: node.provider, sentinel: sentinel.provider }),
     { graceMs },
   );
-  const source = { options, lease, credentials: [node, sentinel] as const };
+  const source = { options, lease, credentials: { node, sentinel } };
   sources = [...sources.filter((entry) => entry.lease.current?.topology.phase !== 'closed'), source];
   return source;
 }

@@ -30,10 +30,10 @@ const healthCheckService: FactoryProvider<Pick<HealthCheckService, 'check'>> = {
 function serviceOf(modules: ModulesContainer): HealthCheckService {
   const all = [...modules.values()];
   const ours = all.find(({ metatype }) => metatype === SwitchmasterHealthModule);
-  const [plain, configured = plain] = all
-    .filter(({ metatype }) => metatype === TerminusModule)
-    .sort((a, b) => Number(ours?.imports.has(b)) - Number(ours?.imports.has(a)));
-  return configured?.providers.get(HealthCheckService)?.instance as HealthCheckService;
+  const terminusModules = all.filter(({ metatype }) => metatype === TerminusModule);
+  const plain = terminusModules.find((module) => ours?.imports.has(module));
+  const configured = terminusModules.find((module) => module !== plain);
+  return (configured ?? plain)?.providers.get(HealthCheckService)?.instance as HealthCheckService;
 }
 
 Module({
