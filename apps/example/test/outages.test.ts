@@ -162,7 +162,10 @@ async function check(cell: Cell, servers: Awaited<ReturnType<typeof startServers
       .finally(() => pending--);
   };
   const writeUntil = (assertion: () => void): Promise<void> =>
-    eventually(() => (write(), assertion()), patiently);
+    eventually(() => {
+      write();
+      return assertion();
+    }, patiently);
   const writeTo = (node: FakeNode): Promise<void> =>
     writeUntil(() => expect(node.data.size, 'keys written').toBe(1));
   const allSettled = (): Promise<void> =>

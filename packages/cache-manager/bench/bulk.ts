@@ -31,7 +31,14 @@ const steps: Record<string, (cache: Cache, rows: readonly Row[]) => Promise<numb
   },
   async wrap(cache, rows) {
     let calls = 0;
-    await Promise.all(rows.map(({ key, value }) => cache.wrap(key, () => (calls++, value))));
+    await Promise.all(
+      rows.map(({ key, value }) =>
+        cache.wrap(key, () => {
+          calls++;
+          return value;
+        }),
+      ),
+    );
     return calls;
   },
   async mdel(cache, rows) {

@@ -19,8 +19,14 @@ class Deployment {
     const resolver = {
       [Symbol.for('switchmaster.resolver')]: true,
       topology: {},
-      follow: (follower: Follower) => ((this.#follower = follower), () => {}),
-      on: (name: string, listener: () => void) => (this.#events.on(name, listener), () => {}),
+      follow: (follower: Follower) => {
+        this.#follower = follower;
+        return () => {};
+      },
+      on: (name: string, listener: () => void) => {
+        this.#events.on(name, listener);
+        return () => {};
+      },
     } as unknown as Resolver;
     const client = {
       isOpen: true,

@@ -93,7 +93,10 @@ function slowDown(ms: number): () => number {
   useFakeClock();
   clock.now = () => now;
   clock.setInterval = ((tick: () => void, tickMs: number) =>
-    setInterval(() => ((now += ms), tick()), tickMs)) as typeof setInterval;
+    setInterval(() => {
+      now += ms;
+      tick();
+    }, tickMs)) as typeof setInterval;
   return () => now;
 }
 

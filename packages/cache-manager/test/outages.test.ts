@@ -81,7 +81,14 @@ describe('on a client without a resolver', () => {
   it.each<[string, (client: Client) => unknown, RegExp | string]>([
     ['is down', (client) => client.lose(refused), 'ECONNREFUSED'],
     ['disconnects', (client) => client.lose(), 'has disconnected'],
-    ['accepts connections again', (client) => (client.lose(refused), client.emit('connect')), 'is loading'],
+    [
+      'accepts connections again',
+      (client) => {
+        client.lose(refused);
+        client.emit('connect');
+      },
+      'is loading',
+    ],
     ['is full', (client) => client.lose(new Error(full), new Error('write EPIPE')), full],
     ['hangs', (client) => (client.sendCommand = () => new Promise(() => {})), /did not reply.* \d+ ms/],
     ['is too slow', (client) => (client.sendCommand = slowly), /did not reply.* \d+ ms/],

@@ -54,7 +54,10 @@ function startProgram(command: string, columns: number): Running {
   const running: Running = {
     output: '',
     done: Promise.resolve(),
-    end: () => (abort.abort(), running.done),
+    end: () => {
+      abort.abort();
+      return running.done;
+    },
     redraw: () => {
       running.output = '';
       stdout.emit('resize');

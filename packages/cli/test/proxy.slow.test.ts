@@ -90,7 +90,10 @@ describe('proxy', () => {
       signal: stop.signal,
       onOutput: (text) => (log += text),
     });
-    onTestFinished(async () => (stop.abort(), void (await result)));
+    onTestFinished(async () => {
+      stop.abort();
+      await result;
+    });
     await eventually(() => expect(log).toContain('"listening"'));
     const { address } = JSON.parse(log.split('\n')[0] ?? '') as Listening;
     writeFileSync(cert, renewed.cert);

@@ -107,7 +107,10 @@ describe('calls through a client factory', () => {
     await hold(fixture);
     const order: number[] = [];
     const waiting = [1, 2, 3].map((number) =>
-      clients.run(async (client) => (order.push(number), portOf(client))),
+      clients.run(async (client) => {
+        order.push(number);
+        return portOf(client);
+      }),
     );
     promote(fixture);
     expect(await Promise.all(waiting)).toEqual([1, 2, 3].map(() => fakes.replica.port));
@@ -119,7 +122,12 @@ describe('calls through a client factory', () => {
     await using fixture = await createFixture({ maxPending: 2 });
     const calls = [new PendingCall<number>(), new PendingCall<number>(), new PendingCall<number>()];
     let attempts = 0;
-    const results = calls.map(({ result }) => fixture.clients.run(() => (attempts++, result)));
+    const results = calls.map(({ result }) =>
+      fixture.clients.run(() => {
+        attempts++;
+        return result;
+      }),
+    );
     await eventually(() => expect(attempts).toBe(2));
     at(calls, 0).resolve(0);
     await eventually(() => expect(attempts).toBe(3));
@@ -131,7 +139,13 @@ describe('calls through a client factory', () => {
     await using fixture = await createFixture();
     let attempts = 0;
     const wrong = new Error('WRONGTYPE');
-    const call = fixture.clients.run(() => (attempts++, Promise.reject(wrong)), { repeat: 'lost' });
+    const call = fixture.clients.run(
+      () => {
+        attempts++;
+        return Promise.reject(wrong);
+      },
+      { repeat: 'lost' },
+    );
     await expect(call).rejects.toBe(wrong);
     expect(attempts).toBe(1);
   });
@@ -236,8 +250,17 @@ describe('calls through a client factory', () => {
     await clients.run(portOf);
     const [write, pop] = [new PendingCall<number>(), new PendingCall<number>()];
     const order: string[] = [];
-    void clients.run(() => (order.push('pop'), pop.result), { blocking: true });
-    void clients.run(() => (order.push('write'), write.result));
+    void clients.run(
+      () => {
+        order.push('pop');
+        return pop.result;
+      },
+      { blocking: true },
+    );
+    void clients.run(() => {
+      order.push('write');
+      return write.result;
+    });
     await eventually(() => expect(order).toHaveLength(2));
     clients.renew();
     const next = clients.run(async () => order.push('next'));
@@ -269,7 +292,13 @@ describe('calls through a client factory', () => {
   ])("are not run 17 times on a healthy master if one %s, with repeat: 'lost'", async (_, fail, expected) => {
     await using fixture = await createFixture();
     let attempts = 0;
-    const call = fixture.clients.run(() => (attempts++, fail()), { repeat: 'lost' });
+    const call = fixture.clients.run(
+      () => {
+        attempts++;
+        return fail();
+      },
+      { repeat: 'lost' },
+    );
     await expect(call).rejects.toBeInstanceOf(ClassifiedError);
     expect(attempts).toBe(expected);
   });
@@ -336,8 +365,11 @@ describe('the result of a call', () => {
     const { clients, fakes } = fixture;
     const late = new PendingCall<number>();
     let isSent = false;
-    const call = (client: Client): Promise<number> =>
-      isSent ? portOf(client) : ((isSent = true), late.result);
+    const call = (client: Client): Promise<number> => {
+      if (isSent) return portOf(client);
+      isSent = true;
+      return late.result;
+    };
     const outcome = clients.run(call, options).catch((error: unknown) => error);
     await eventually(() => expect(isSent).toBe(true));
     await hold(fixture);
@@ -412,7 +444,10 @@ describe('the result of a call', () => {
     const pending = new PendingCall<string>();
     await using fixture = await createFixture({ close: () => pending.resolve('OK') });
     let isSent = false;
-    const result = fixture.clients.run(() => ((isSent = true), pending.result));
+    const result = fixture.clients.run(() => {
+      isSent = true;
+      return pending.result;
+    });
     await eventually(() => expect(isSent).toBe(true));
     await fixture.clients.close();
     await fixture.resolver.close();

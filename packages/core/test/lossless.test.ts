@@ -49,7 +49,10 @@ it('confirmWrite() does not confirm a write after the first event that the promo
       return await confirmWrite(resolver, old);
     };
     const ignore = (): void => {};
-    const prepare = (): void => (unfollow(), resolve(write()));
+    const prepare = (): void => {
+      unfollow();
+      resolve(write());
+    };
     const unfollow = resolver.follow({ hold: ignore, move: ignore, release: ignore, prepare });
   });
 

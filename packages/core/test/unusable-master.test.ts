@@ -63,7 +63,10 @@ it('a closed stream stops watching the resolver, even if its last reply is never
   vi.spyOn(resolver, 'on').mockImplementation((event, listener) => {
     const unsubscribe = on(event, listener);
     if (event === 'topology') listeners.add(listener);
-    return () => (listeners.delete(listener), unsubscribe());
+    return () => {
+      listeners.delete(listener);
+      unsubscribe();
+    };
   });
   const stream = createFailoverStream(resolver);
   onTestFinished(() => void stream.destroy());

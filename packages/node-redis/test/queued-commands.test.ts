@@ -9,7 +9,10 @@ test.each(libraries)('%s: a WAIT from the hold of a lossy failover confirms noth
   await using sentinel = await startFakeSentinel({ master, replicas: [replica] });
   const resolver = createResolver({ name: 'mymaster', sentinels: [sentinel], hold: { timeoutMs: 60_000 } });
   const client = createTestClient(library, resolver, { RESP: 2, commandOptions: { timeout: 60_000 } });
-  onTestFinished(() => (client.destroy(), resolver.close()));
+  onTestFinished(() => {
+    client.destroy();
+    return resolver.close();
+  });
   for (const command of ['wait', 'publish']) replica.reply(command, ':1\r\n');
   await client.connect();
   await client.set('first', 'value');

@@ -26,7 +26,13 @@ const resolverClients = {
   proxy: async (resolver: Resolver): Promise<WritingClient> => {
     const proxy = await createProxy(resolver, { listen: 0 });
     const { set, close } = wrapIoredis(new Redis(proxy.address));
-    return { set, close: () => (close(), proxy.close({ graceMs: 0 })) };
+    return {
+      set,
+      close: () => {
+        close();
+        return proxy.close({ graceMs: 0 });
+      },
+    };
   },
 } as const;
 

@@ -42,7 +42,10 @@ export async function runScenario(options: ScenarioRunOptions): Promise<Scenario
   await using cluster = await startCluster({ downAfterMs: 1000, ...scenario.cluster });
   await using observer = await cluster.observe();
   const opened: AsyncDisposable[] = [];
-  const open = <T extends AsyncDisposable>(resource: T): T => (opened.push(resource), resource);
+  const open = <T extends AsyncDisposable>(resource: T): T => {
+    opened.push(resource);
+    return resource;
+  };
   try {
     const prepared = await scenario.prepare?.(cluster);
     if (prepared) open(prepared);

@@ -245,7 +245,13 @@ export class CallQueue<Client> {
       controller.abort(new DOMException('masterTimeoutMs expired.', 'TimeoutError')),
     );
     const { signal, unlink } = linkSignals(controller.signal, this.#closed.signal);
-    return { signal, cancel: () => (cancelTimer(), unlink()) };
+    return {
+      signal,
+      cancel: () => {
+        cancelTimer();
+        unlink();
+      },
+    };
   }
 }
 

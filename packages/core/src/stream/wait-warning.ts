@@ -58,5 +58,8 @@ export function watchMaster(
       warnedAbout.delete(resolver);
     }
   });
-  return () => (unsubscribe(), stopChecking?.());
+  return () => {
+    unsubscribe();
+    stopChecking?.();
+  };
 }

@@ -33,7 +33,10 @@ async function setUp(options: AdapterStreamOptions = {}) {
     name: 'driver',
     topology: { phase: 'following', verified: true, master, sentinels: [], replicas: [] },
     on: () => () => {},
-    follow: (follower: Follower) => (followers.push(follower), () => {}),
+    follow: (follower: Follower) => {
+      followers.push(follower);
+      return () => {};
+    },
     suspect: () => {},
     connect: vi.fn<Resolver['connect']>(() => Promise.resolve(markAddress(socket as never, master))),
   };

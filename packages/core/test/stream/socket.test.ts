@@ -111,7 +111,14 @@ describe.each(kinds)('%s', (_, create) => {
   );
 
   test.each<[string, number, (socket: Socket, command: string) => unknown]>([
-    ['destroySoon()', 20_000_000, (socket, command) => (socket.write(command), socket.destroySoon())],
+    [
+      'destroySoon()',
+      20_000_000,
+      (socket, command) => {
+        socket.write(command);
+        socket.destroySoon();
+      },
+    ],
     [
       'the callback of a large write()',
       20_000_000,

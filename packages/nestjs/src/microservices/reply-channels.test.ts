@@ -9,7 +9,10 @@ function request(channels: ReplyChannels, names: readonly string[], reply = Prom
   for (const name of names) {
     channels.begin(name, () => {});
     channels.end(name);
-    channels.trim((channel) => (left.push(channel), reply));
+    channels.trim((channel) => {
+      left.push(channel);
+      return reply;
+    });
   }
   return left;
 }

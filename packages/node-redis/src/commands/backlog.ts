@@ -22,8 +22,14 @@ export class Backlog {
       };
       const entry: Entry = {
         order,
-        send: AsyncResource.bind(() => (remove(), resolve(sendSafely()))),
-        reject: (error) => (remove(), reject(error)),
+        send: AsyncResource.bind(() => {
+          remove();
+          resolve(sendSafely());
+        }),
+        reject: (error) => {
+          remove();
+          reject(error);
+        },
       };
       this.#entries.add(entry);
       signal?.addEventListener('abort', entry.send);

@@ -59,7 +59,12 @@ export class ConnectionState implements TransactionOwner {
     if (kind === 'watch') return this.#guardWatch();
     if (kind === 'wait') return this.#guardWait(args);
     const isAuth = name === 'auth' || (name === 'hello' && args.some((arg) => /^auth$/i.test(String(arg))));
-    return isAuth ? afterReply((reply) => ((this.hasOwnAuth = true), reply)) : undefined;
+    return isAuth
+      ? afterReply((reply) => {
+          this.hasOwnAuth = true;
+          return reply;
+        })
+      : undefined;
   }
 
   /** Records `multi().exec()`. If keys are watched, returns a function that reports whether their connection has closed. */
@@ -132,7 +137,10 @@ export class ConnectionState implements TransactionOwner {
     const watch: Placement = { connection: undefined };
     this.#watches.add(watch);
     return {
-      prepare: (args) => ((watch.connection = this.connection), args),
+      prepare: (args) => {
+        watch.connection = this.connection;
+        return args;
+      },
       finish: (reply) =>
         reply.then(
           (value) => {

@@ -169,8 +169,14 @@ function socketMembers(bridge: SocketBridge): object {
   return {
     cork: () => bridge.beginBatch(),
     uncork: () => bridge.endBatch(),
-    write: (chunk: string | Buffer) => (bridge.write(chunk), true),
-    setTimeout: (timeoutMs: number) => (bridge.setIdleTimeout(timeoutMs), bridge.socket),
+    write: (chunk: string | Buffer) => {
+      bridge.write(chunk);
+      return true;
+    },
+    setTimeout: (timeoutMs: number) => {
+      bridge.setIdleTimeout(timeoutMs);
+      return bridge.socket;
+    },
     ref: reference('ref'),
     unref: reference('unref'),
     // node-redis reads this after each command, and gives no other sign that one is complete, so a part is flushed here.

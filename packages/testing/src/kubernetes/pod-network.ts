@@ -57,7 +57,12 @@ export class Pod {
   }
 
   async #signal(signal: NodeJS.Signals): Promise<void> {
-    await Promise.all([...this.#processes].map((child) => (child.kill(signal), once(child, 'exit'))));
+    await Promise.all(
+      [...this.#processes].map((child) => {
+        child.kill(signal);
+        return once(child, 'exit');
+      }),
+    );
   }
 }
 

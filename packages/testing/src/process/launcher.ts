@@ -85,7 +85,13 @@ export class Launcher {
     const ended = new Promise<void>((resolve) => (end = resolve));
     const started = new Promise<number>((resolve, reject) => {
       const fail = (): void => reject(new Error(`${command} could not be started in ${cwd}.`));
-      this.#callbacks.set(number, { started: resolve, ended: () => (fail(), end()) });
+      this.#callbacks.set(number, {
+        started: resolve,
+        ended: () => {
+          fail();
+          end();
+        },
+      });
     });
     this.#send(['launch', number, ...[cwd, logFile, command, ...args].map(quote)].join(' '));
     return { pid: await this.waitFor(started), ended };

@@ -142,7 +142,14 @@ function followingClient({ resends, endsSockets }: ClientSetup, { resolver, proc
     isHeld = false;
     flush();
   };
-  resolver.follow({ hold: () => (isHeld = true), release: resume, move: () => (void connect(), resume()) });
+  resolver.follow({
+    hold: () => (isHeld = true),
+    release: resume,
+    move: () => {
+      void connect();
+      resume();
+    },
+  });
   void connect();
   return async (tag) => {
     for (;;) {

@@ -90,10 +90,10 @@ function causeFailover(world: Deployment, { cause, outageMs }: InterruptedHistor
   if (cause === 'lost reply') {
     // A long cut outlasts the move, and the wait for the old master's last replies.
     world.network.cut(client, master.name);
-    world.clock.after(
-      world.random.between(100, world.random.oneIn(2) ? 300 : 2500),
-      () => (master.breakConnections(), world.network.heal()),
-    );
+    world.clock.after(world.random.between(100, world.random.oneIn(2) ? 300 : 2500), () => {
+      master.breakConnections();
+      world.network.heal();
+    });
     return force();
   }
   if (cause === 'split') world.network.partition([client, 'A', 'B', 's1']);
