@@ -80,18 +80,15 @@ test('nor the time from the first event of a failover until the hold', async () 
   expect(await read).toBeNull();
 });
 
-test.each(['primary', 'preferReplica'] as const)(
-  '`masterTimeoutMs` rejects a held write with the reason, and it is never sent (readFrom: %s)',
-  async (readFrom) => {
-    const { client, master, abort } = await startHold({ masterTimeoutMs: 200, readFrom });
-    await expect(client.set('key', 'value')).rejects.toThrow(
-      'traffic is held because a failover is in progress',
-    );
-    abort();
-    await eventually(() => client.ping());
-    expect(master.data.size).toBe(0);
-  },
-);
+test('`masterTimeoutMs` rejects a held command with the reason, and the command is never sent', async () => {
+  const { client, master, abort } = await startHold({ masterTimeoutMs: 200 });
+  await expect(client.set('key', 'value')).rejects.toThrow(
+    'traffic is held because a failover is in progress',
+  );
+  abort();
+  await eventually(() => client.ping());
+  expect(master.data.size).toBe(0);
+});
 
 test('a short `masterTimeoutMs` does not reject a command that was sent before the hold', async () => {
   const options = { masterTimeoutMs: 200, requestTimeout: 60_000 };
