@@ -1,0 +1,17 @@
+import { defineConfig } from 'vitest/config';
+
+const conditions = ['@switchmaster/source', 'module', 'node', 'development|production'];
+
+export default defineConfig({
+  resolve: { conditions },
+  ssr: { resolve: { conditions } },
+  test: {
+    // Set by scripts/mutation.mjs.
+    include: process.env['MUTATION_TESTS']?.split(' ') ?? [],
+    setupFiles: ['test/restore-globals.ts'],
+    isolate: false,
+    // Stryker counts a test that times out as a detection, so run it on an idle machine.
+    testTimeout: 25_000,
+    hookTimeout: 25_000,
+  },
+});
