@@ -74,6 +74,16 @@ export const stallAtSecondSelection: Finding = history({
   ],
 });
 
+/** A is replaced and promoted again while the process stalls. */
+export const returnWithinStall: Finding = history({
+  setup: { ...setup, nodes: 2, geography: near },
+  writers: [factory],
+  failovers: [
+    failover({ lagsMs: laggingB, stalls: [stall('+selected-slave', 'callback', { promotions: 2 })] }),
+    failover({ afterMs: 14_000 }),
+  ],
+});
+
 /** The faults end `lastMs` after the last one. */
 const withFaults = (nodes: number, lastMs: number, faults: History['faults']): Omit<History, 'seed'> => ({
   setup: { ...setup, nodes },
@@ -204,14 +214,7 @@ export const findings = (seed: number): Readonly<Record<string, Finding>> => ({
       failover({ resets: [0, 2], lagsMs: laggingB, stalls: [stall('+selected-slave', 'callback')] }),
     ],
   }),
-  'the first master is promoted again within one stall': history({
-    setup: { ...setup, nodes: 2, geography: near },
-    writers: [factory],
-    failovers: [
-      failover({ lagsMs: laggingB, stalls: [stall('+selected-slave', 'callback', { promotions: 2 })] }),
-      failover({ afterMs: 14_000 }),
-    ],
-  }),
+  'the first master is promoted again within one stall': returnWithinStall,
   // Each seed stalls at another read of the clock.
   'a stall between two reads of the clock makes an event look new': history({
     writers: [{ ...stream, client: 'follow' }],

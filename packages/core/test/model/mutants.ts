@@ -11,6 +11,7 @@ import {
   longStall,
   otherReplicaReturns,
   replicaReturnsBesideBackup,
+  returnWithinStall,
   sentinelSetUpAgain,
   stallAtSecondSelection,
   stallIntoHiddenFailover,
@@ -389,6 +390,13 @@ export const mutants: readonly Mutant[] = [
     kind: 'planned',
     fixed: { ...stallIntoHiddenFailover, start: undefined },
     subject: stayingOn('B'),
+  },
+  {
+    what: 'the config epoch is ignored when the first master is promoted again within one stall',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: { ...returnWithinStall, start: undefined },
+    subject: rewritingReports(() => ({ configEpoch: 0 })),
   },
   {
     what: 'a handover is followed without a hold or a confirmation',
