@@ -34,6 +34,13 @@ describe.each<[string, () => StoreOptions, string[]]>([
     }));
 });
 
+it('without EVAL, setMany() raises a counter of two digits among other entries', async () => {
+  const store = autoDisconnect(createStore(master.options()));
+  await store.set(counter, 20);
+  await master.denying(['eval'], () => store.setMany([counter, 'page'].map((key) => ({ key, value: 10 }))));
+  expect(await store.getMany([counter, 'page'])).toEqual([21, 10]);
+});
+
 it('without EVAL, a counter that cannot be read is not written', async () => {
   const store = autoDisconnect(createStore(master.options()));
   await store.set(counter, 2);

@@ -320,6 +320,12 @@ describe.each(libraries)('%s', (_, library) => {
     expect(await send(client, 'INCR second')).toEqual([outcome]);
   });
 
+  test('the rest of a transaction does not run if a full queue has rejected its start', async () => {
+    const client = await kinds.client(library, { commandsQueueMaxLength: 1 });
+    await Promise.all(['PING', 'MULTI', 'INCR first'].map((line) => send(client, line)));
+    expect(await send(client, 'INCR second', 'EXEC', 'DBSIZE')).toEqual(['EXECABORT', 'EXECABORT', 0]);
+  });
+
   test('an aborted EXEC does not discard the transaction before its own', async () => {
     const client = await kinds.client(library, {});
     await send(client, 'MULTI');

@@ -19,6 +19,18 @@ describe.each<[string, (store: SwitchmasterStore) => Promise<boolean>]>([
     expect(await read).toBe(false);
   });
 
+  test('misses a key whose pending delete succeeds before the reply', async () => {
+    const [store, client] = await createScriptedStore();
+    client.refused = ['UNLINK'];
+    await store.delete('key');
+    const deliver = client.delayReplies('GET', 'EXISTS');
+    const read = isHit(store);
+    client.refused = [];
+    await store.delete('key');
+    deliver();
+    expect(await read).toBe(false);
+  });
+
   // The journal returns a promise when it has too many patterns to compare at once.
   test.each([
     ['a pattern matches at the start', Promise.resolve(true), false, false],
@@ -56,4 +68,11 @@ test('with `throwOnErrors`, a failed MGET does not report its keys as absent', a
   const [store, client] = await createScriptedStore({ throwOnErrors: true });
   client.refused = ['MGET'];
   await expect(store.getMany(Array.from({ length: 201 }, (_, id) => `${id}`))).rejects.toThrow('MGET failed');
+});
+
+test('a value whose expiry cannot be read is a miss', async () => {
+  const [store, client] = await createScriptedStore({ layout: 'json' });
+  await store.set('key', JSON.stringify({ value: 1 }));
+  client.refused = ['PTTL'];
+  expect(await store.get('key')).toBeUndefined();
 });

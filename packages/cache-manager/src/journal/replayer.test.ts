@@ -4,7 +4,11 @@ import type { RequestQueue } from '../redis/request-queue.ts';
 import { Journal } from './journal.ts';
 import { Replayer } from './replayer.ts';
 
-function createReplayer(journal: Journal, request: (command: string[]) => Promise<unknown>): Replayer {
+function createReplayer(
+  journal: Journal,
+  request: (command: string[]) => Promise<unknown>,
+  onRejected: (error: Error) => void = () => {},
+): Replayer {
   const queue = { request } as unknown as RequestQueue;
   return new Replayer({
     queue,
@@ -12,7 +16,7 @@ function createReplayer(journal: Journal, request: (command: string[]) => Promis
     layout: layouts.keyv('::'),
     prefixes: { ofClient: '', ofStore: '', ignored: '' },
     timeoutMs: 500,
-    onRejected() {},
+    onRejected,
   });
 }
 
@@ -39,4 +43,12 @@ it('a recovery with an empty journal fails on a replica, whose values may be sta
     );
   });
   expect(await replayer.replay({ probe: true })).toBe('failed');
+});
+
+it('reports a stale key that the user may not delete', async () => {
+  const journal = new Journal({ maxKeys: 10, windowMs: 1000 });
+  journal.invalidate('n::a', 'n::');
+  const onRejected = vi.fn<(error: Error) => void>();
+  await createReplayer(journal, () => Promise.reject(new Error('NOPERM no access')), onRejected).replay();
+  expect(onRejected.mock.calls).toMatchObject([[{ code: 'AUTH_REFUSED' }]]);
 });
