@@ -95,6 +95,6 @@ test.each([
       now.mockReturnValue(resends * intervalMs);
       lose([first, write], 0, resending);
     }
-    expect(write.error).toBe(error);
+    expect([first.error, write.error]).toEqual([error, error]);
   },
 );
