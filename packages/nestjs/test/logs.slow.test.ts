@@ -53,7 +53,11 @@ const slowListen = `data:text/javascript,import { Server } from 'node:net';
 
 /** With a hook, the log includes the client's `error` events. */
 const places = {
-  'the debug log': (options) => start(appWith('core', options), { NODE_DEBUG: 'switchmaster' }),
+  // Unlike the other logs, this one does not replace the process warning.
+  'the debug log': (options) =>
+    start(['--disable-warning=SWITCHMASTER_EVENTS_DENIED', ...appWith('core', options)], {
+      NODE_DEBUG: 'switchmaster',
+    }),
   'the ioredis hook': ({ sentinels, sentinel }) => {
     const options = { sentinels, sentinelUsername: sentinel?.username, sentinelPassword: sentinel?.password };
     return start(['--import', ioredisHook, ...appWith('ioredis', options)]);

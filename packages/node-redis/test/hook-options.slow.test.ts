@@ -23,7 +23,7 @@ beforeAll(async () => {
   const node = await cluster.settled();
   const [first = node] = cluster.sentinelHandles;
   for (const server of [node, first])
-    await server.command('ACL', 'SETUSER', '42', 'on', '>1234', '>true', '~*', '+@all');
+    await server.command('ACL', 'SETUSER', '42', 'on', '>1234', '>true', '~*', '&*', '+@all');
   sentinel = { host: first.host, port: first.port };
   master = { host: node.host, port: node.port };
 });
