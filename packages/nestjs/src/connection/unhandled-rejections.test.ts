@@ -25,7 +25,7 @@ test('a rejection that the second copy has delayed fails the process after its s
     const { delayRejections } = await import('${bundle.href}?second');
     const stop = delayRejections(() => true, 'SIGTERM');
     Promise.reject(new Error('delayed'));
-    await stop();
+    await stop(true);
     setTimeout(() => {}, 10_000);
     process.kill(process.pid, 'SIGTERM');
   `;
