@@ -186,6 +186,9 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
 
   it('a planned failover does not reject, lose or repeat slow commands', () =>
     retryIfRejected(async () => {
+      // On a busy machine, the first script blocks the master for seconds. That must not start a failover.
+      for (const sentinel of cluster.sentinelHandles)
+        await sentinel.command('SENTINEL', 'SET', cluster.name, 'down-after-milliseconds', 60_000);
       const client = await connect();
       const spin = async (loops: number): Promise<void> =>
         void (await client.eval(spinScript, { keys: ['counter'], arguments: [String(loops)] }));
