@@ -106,4 +106,14 @@ describe('a pipeline', () => {
     const call = await interrupt(['INCR a', 'INCR b'], [replies]);
     expect(await call.hasReplies()).toBe(hasRun);
   });
+
+  test.each([
+    [0, false],
+    [1, true],
+  ])('with %i replies on its second connection has run in part: %s', async (replies, hasRun) => {
+    const first = await interrupt(['INCR a', 'INCR b'], [0, replies]);
+    const second = await first.resume('never-sent', 0);
+    await expect(second?.send()).rejects.toThrow('lost');
+    expect(await second?.hasReplies?.()).toBe(hasRun);
+  });
 });

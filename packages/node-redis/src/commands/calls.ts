@@ -159,6 +159,7 @@ function mapReply(call: Call, map: (reply: unknown) => unknown): Call {
   return {
     send: () => call.send().then(map),
     sideEffect: call.sideEffect,
+    hasReplies: async () => (await call.hasReplies?.()) ?? false,
     async resume(progress, elapsedMs) {
       const next = await call.resume(progress, elapsedMs);
       return next && mapReply(next, map);
