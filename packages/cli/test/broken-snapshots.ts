@@ -125,6 +125,11 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     sentinels({ 2: { masterAddress: undefined, master: row({}), peers: [] } }),
     ['problem name-unknown'],
   ],
+  [
+    'a sentinel that denies INFO does not monitor the master',
+    sentinels({ 2: { masterAddress: undefined, master: row({}), peers: [], deniedCommands: ['INFO'] } }),
+    ['problem name-unknown', 'note own-rights'],
+  ],
   ['the quorum exceeds the number of sentinels', settings({ quorum: 4 }), ['problem quorum']],
   ['the quorum equals the number of sentinels', settings({ quorum: 3 }), []],
   ['the quorum is one', settings({ quorum: 1 }), ['warning quorum']],

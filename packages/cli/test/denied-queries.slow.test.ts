@@ -1,6 +1,7 @@
-import { type InstanceFields, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
-import { expect, it } from 'vitest';
-import { assertNoLeaks } from './doctor-support.ts';
+import { eventually, type InstanceFields, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
+import { expect, it, vi } from 'vitest';
+import { Feed } from '../src/watch/feed.ts';
+import { assertNoLeaks, longTimeoutFlag } from './doctor-support.ts';
 import { runProgram } from './program.ts';
 
 assertNoLeaks();
@@ -22,7 +23,8 @@ async function startFakes() {
   const flags = ['--name', 'mymaster', '--sentinel', `127.0.0.1:${sentinels[0]?.port}`];
   return {
     ...{ master, replica, sentinels },
-    run: (command: string) => runProgram([...command.split(' '), ...flags]),
+    run: (command: string, timeoutFlag = longTimeoutFlag) =>
+      runProgram([...command.split(' '), ...flags, timeoutFlag]),
     deny: (subcommand: string, count = 3) =>
       sentinels.slice(-count).forEach((one) => one.reply(`sentinel ${subcommand}`, denied)),
     async [Symbol.asyncDispose]() {
@@ -36,6 +38,7 @@ it.each([
   ['pause', 'get-master-addr-by-name', 2, 1],
   ['pause', 'get-master-addr-by-name', 1, 0],
   ['pause', 'master', 3, 1],
+  ['pause', 'master', 1, 0],
   ['resume', 'sentinels', 3, 1],
   ['resume', 'master', 3, 1],
   ['resume', 'master', 1, 0],
@@ -61,6 +64,14 @@ it.each(['pause', 'resume'])(
     expect(await fakes.run(`${command} --sentinel ${all}`)).toMatchObject({ code: 0 });
   },
 );
+
+it('resume needs a majority of all sentinels, also of those that it cannot discover', async () => {
+  await using fakes = await startFakes();
+  for (const one of fakes.sentinels) one.group('mymaster').quorum = 1;
+  fakes.deny('sentinels');
+  const { code, stdout } = await fakes.run('resume --json');
+  expect([code, stdout]).toEqual([1, expect.stringContaining('a failover needs 2 sentinels')]);
+});
 
 it('repair fails if it ends a pause on too few sentinels', async () => {
   await using fakes = await startFakes();
@@ -90,7 +101,9 @@ it.each<[InstanceFields, number, string]>([
 it('repair without SENTINEL REPLICAS succeeds only if the master lists every replica', async () => {
   await using fakes = await startFakes();
   fakes.deny('replicas');
-  expect(await fakes.run('repair --yes')).toMatchObject({ code: 0 });
+  const { code, stdout, stderr } = await fakes.run('repair --yes');
+  expect([code, stdout]).toEqual([0, expect.stringContaining('Repaired: there is one master.')]);
+  expect(stderr).toContain('the replicas could not be checked');
   fakes.master.replicas = [];
   expect(await fakes.run('repair --yes')).toMatchObject({ code: 1 });
 });
@@ -107,18 +120,32 @@ it('repair checks again for a switchover if that query gets no reply', async () 
   expect([code, stderr]).toEqual([0, expect.stringContaining('unknown whether a switchover is running')]);
 });
 
+/** Makes the wait for the master time out after `step`. A short `--timeout-ms` would apply to every query too. */
+function timeOutAfter(step: (feed: Feed) => Promise<unknown>) {
+  return vi.spyOn(Feed.prototype, 'ready').mockImplementation(async function (this: Feed) {
+    await step(this);
+    throw new DOMException('The operation was aborted due to timeout', 'TimeoutError');
+  });
+}
+
 it('watch --once fails if only the sentinels reach the master', async () => {
   await using fakes = await startFakes();
   await fakes.master.close();
-  const { code, stdout } = await fakes.run('watch --once --timeout-ms 1000');
+  const { code, stdout } = await fakes.run('watch --once', '--timeout-ms=5000');
   expect([code, stdout]).toEqual([1, expect.stringContaining('It is unknown whether writes work')]);
 });
 
 it('watch --once succeeds without INFO if the master is verified late', async () => {
   await using fakes = await startFakes();
   fakes.master.reply('info', denied);
-  // Each reply is in time, but together they exceed the timeout.
-  for (const one of fakes.sentinels) one.delay('sentinel get-master-addr-by-name', 1100);
-  fakes.master.delay('role', 1100);
-  expect(await fakes.run('watch --once --timeout-ms 2000')).toMatchObject({ code: 0 });
+  using ready = timeOutAfter((feed) => eventually(() => feed.topology.verified));
+  expect(await fakes.run('watch --once')).toMatchObject({ code: 0 });
+  expect(ready).toHaveBeenCalledOnce();
+});
+
+it('watch --once succeeds if only the health check finds the master', async () => {
+  await using fakes = await startFakes();
+  using ready = timeOutAfter((feed) => feed[Symbol.asyncDispose]());
+  expect(await fakes.run('watch --once')).toMatchObject({ code: 0 });
+  expect(ready).toHaveBeenCalledOnce();
 });

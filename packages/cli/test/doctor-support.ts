@@ -15,6 +15,10 @@ export function assertNoLeaks(): void {
   afterAll(() => expectNoLeaks(before));
 }
 
+/** For tests in which no server hangs, so that a busy machine causes no timeout. */
+export const longTimeouts = { connectTimeoutMs: 20_000, commandTimeoutMs: 20_000 } as const;
+export const longTimeoutFlag = '--timeout-ms=20000';
+
 /** Connection options for a cluster. The timeouts are short, because some tests freeze servers. */
 export function optionsFor(
   { name, sentinels }: Pick<Cluster, 'name' | 'sentinels'>,

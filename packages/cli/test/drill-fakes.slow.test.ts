@@ -1,29 +1,35 @@
 import { createServers } from '@switchmaster/core';
 import { eventually, type InstanceFields, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
-import { describe, expect, it } from 'vitest';
-import { drill } from '../src/drill/drill.ts';
+import { describe, expect, it, vi } from 'vitest';
+import * as drillModule from '../src/drill/drill.ts';
 import { requestFailover } from '../src/drill/failover.ts';
-import { type FaultName, faults } from '../src/drill/faults.ts';
+import { type Fault, faults } from '../src/drill/faults.ts';
 import { DrillKeys } from '../src/drill/keys.ts';
 import { drillReport, hasFailed } from '../src/drill/report.ts';
 import { openTarget } from '../src/drill/target.ts';
-import { assertNoLeaks, optionsFor } from './doctor-support.ts';
+import { assertNoLeaks, longTimeoutFlag, longTimeouts, optionsFor } from './doctor-support.ts';
+import { runProgram } from './program.ts';
 
 assertNoLeaks();
 
+const { drill } = drillModule;
 const denied = '-NOPERM no permissions\r\n';
 
-/** The reply to `MGET` if no write is lost. Each key is `k` followed by its value. */
+/** The reply to `MGET` if no write is lost. Each key ends with a colon and its value. */
 const allValues = ([, ...keys]: readonly string[]): string =>
-  `*${keys.length}\r\n${keys.map((key) => `+${key.slice(1)}\r\n`).join('')}`;
+  `*${keys.length}\r\n${keys.map((key) => `+${key.split(':').at(-1)}\r\n`).join('')}`;
 
-async function startFakes(timeoutMs = 0) {
+/** Takes no time, so no write is sent while it is injected. */
+const instantFault: Fault = { ...faults.pause, inject: () => Promise.resolve() };
+
+async function startFakes(timeoutMs = 0, commandTimeoutMs: number = longTimeouts.commandTimeoutMs) {
   const master = await startFakeNode();
   const replica = await startFakeNode({ role: 'replica', master });
   for (const node of [master, replica]) node.reply('mget', allValues);
   const sentinels = await Promise.all([1, 2].map(() => startFakeSentinel({ master, replicas: [replica] })));
-  const options = optionsFor({ name: 'mymaster', sentinels });
-  const target = await openTarget(options, createServers(options), { connectionName: 'drill', pauseMs: 1 });
+  const options = optionsFor({ name: 'mymaster', sentinels }, longTimeouts);
+  const servers = createServers({ ...options, commandTimeoutMs });
+  const target = await openTarget(options, servers, { connectionName: 'drill', pauseMs: 1 });
   await eventually(() =>
     expect(target.resolver.topology.sentinels.map(({ state }) => state)).toEqual(['connected', 'connected']),
   );
@@ -53,16 +59,17 @@ async function startFakes(timeoutMs = 0) {
         }),
       );
     },
-    async drill(fault: FaultName, set: () => Promise<void> = () => Promise.resolve()) {
+    async drill(fault: Fault, set: () => Promise<void> = () => Promise.resolve()) {
       const client = { set, close() {} };
       const result = await drill({
         ...context,
         client,
-        fault: faults[fault],
-        keys: new DrillKeys('k'),
-        perSecond: 50,
+        fault,
+        keys: new DrillKeys('k:'),
+        // After a stall, the writer sends up to five writes at once at this rate.
+        perSecond: 100,
       });
-      return drillReport(fault, 'core', result, undefined);
+      return drillReport('failover', 'core', result, undefined);
     },
     async [Symbol.asyncDispose]() {
       for (const one of [target, ...sentinels, replica, master]) await one[Symbol.asyncDispose]();
@@ -92,7 +99,7 @@ describe.concurrent('the request for a failover', () => {
   });
 
   it('is refused if no sentinel lists its replicas in time', async () => {
-    await using fakes = await startFakes();
+    await using fakes = await startFakes(0, 1000);
     for (const one of fakes.sentinels) one.hang('sentinel replicas');
     await expect(requestFailover(fakes.context)).rejects.toThrow('could not be checked');
   });
@@ -107,6 +114,33 @@ describe.concurrent('the request for a failover', () => {
     fakes.master.replicas = [fakes.replica];
     await requestFailover(fakes.context);
     expect([fakes.requests(), fakes.lines]).toEqual([1, []]);
+  });
+
+  it('is refused if one of two unlisted replicas is not connected', async () => {
+    await using fakes = await startFakes();
+    fakes.list({}, { ip: 'localhost' });
+    fakes.reply('sentinel replicas', denied);
+    fakes.master.replicas = [fakes.replica];
+    await expect(requestFailover(fakes.context)).rejects.toThrow('a replica is not connected');
+  });
+
+  it('does not go to a sentinel whose replicas could not be checked', async () => {
+    await using fakes = await startFakes();
+    using _ = vi
+      .spyOn(fakes.context.target.servers, 'connect')
+      .mockRejectedValueOnce(new Error('ECONNRESET'));
+    fakes.reply('sentinel failover', '-NOGOODSLAVE no\r\n');
+    await expect(requestFailover(fakes.context)).rejects.toThrow('NOGOODSLAVE');
+    expect(fakes.requests()).toBe(1);
+  });
+
+  it('is not sent after an interrupt during the check', async () => {
+    await using fakes = await startFakes();
+    const interrupt = new AbortController();
+    const running = requestFailover({ ...fakes.context, signal: interrupt.signal });
+    interrupt.abort();
+    await expect(running).rejects.toThrow('aborted');
+    expect(fakes.requests()).toBe(0);
   });
 
   it.each([denied, undefined])(
@@ -132,7 +166,7 @@ describe.concurrent('the request for a failover', () => {
   });
 
   it('is not repeated after a timeout', async () => {
-    await using fakes = await startFakes();
+    await using fakes = await startFakes(20_000, 5000);
     for (const one of fakes.sentinels) one.hang('sentinel failover');
     await expect(requestFailover(fakes.context)).rejects.toThrow('may have started a failover');
     expect(fakes.requests()).toBe(1);
@@ -143,28 +177,43 @@ describe.concurrent('a drill', () => {
   it('writes nothing if a replica does not synchronize in time', async () => {
     await using fakes = await startFakes();
     fakes.list({ 'master-link-status': 'err' });
-    await expect(fakes.drill('failover')).rejects.toThrow('have not seen it synchronize');
+    await expect(fakes.drill(faults.failover)).rejects.toThrow('have not seen it synchronize');
     expect([fakes.requests(), fakes.lines]).toEqual([0, []]);
   });
 
-  it('injects no fault if writes are rejected', async () => {
-    await using fakes = await startFakes();
-    await expect(fakes.drill('failover', () => Promise.reject(new Error('NOPERM')))).rejects.toThrow(
+  it('injects no fault if writes are rejected, and stops before its timeout', async () => {
+    await using fakes = await startFakes(120_000);
+    await expect(fakes.drill(faults.failover, () => Promise.reject(new Error('NOPERM')))).rejects.toThrow(
       'cannot write: NOPERM',
     );
     expect(fakes.requests()).toBe(0);
+  });
+
+  it('injects no fault if only the first write succeeds', async () => {
+    await using fakes = await startFakes();
+    const set = vi.fn<() => Promise<void>>().mockResolvedValueOnce().mockRejectedValue(new Error('OOM'));
+    await expect(fakes.drill(faults.failover, set)).rejects.toThrow('cannot write: OOM');
+    expect(fakes.requests()).toBe(0);
+  });
+
+  it('tolerates a rejected first write, and waits until the fault is over', async () => {
+    await using fakes = await startFakes(20_000);
+    const set = vi.fn<() => Promise<void>>().mockRejectedValueOnce(new Error('Not connected'));
+    const missing = ['the failover did not end'];
+    const report = await fakes.drill({ ...instantFault, unfinished: async () => missing.pop() }, set);
+    expect(report).toMatchObject({ failed: 1, lost: 0, reason: undefined });
   });
 
   it('injects no fault if the master has changed', async () => {
     await using fakes = await startFakes();
     await fakes.promote();
     await expect(requestFailover(fakes.context)).rejects.toThrow('the master has changed');
-    await expect(fakes.drill('pause')).rejects.toThrow('the master has changed');
+    await expect(fakes.drill(faults.pause)).rejects.toThrow('the master has changed');
   });
 
   it('fails if the master is not replaced', async () => {
     await using fakes = await startFakes();
-    const report = await fakes.drill('failover');
+    const report = await fakes.drill(faults.failover);
     expect(report).toMatchObject({ lost: 0, hung: 0 });
     expect(report.reason).toContain('was not replaced');
     expect(hasFailed(report)).toBe(true);
@@ -173,10 +222,20 @@ describe.concurrent('a drill', () => {
   it.each([0, 3])('fails if only %i writes succeed after the fault', async (count) => {
     await using fakes = await startFakes();
     let sent = 0;
-    const { reason } = await fakes.drill('pause', async () => {
+    const { reason } = await fakes.drill(instantFault, async () => {
       if (fakes.lines.includes(faults.pause.title) && sent++ >= count) throw new Error('OOM');
     });
     expect(reason).toContain('writes did not resume');
+  });
+
+  it('does not count a failover as over while a sentinel is running one', async () => {
+    await using fakes = await startFakes();
+    await fakes.promote();
+    fakes.master.demote(fakes.replica);
+    const { target } = fakes.context;
+    const topology = { ...target.resolver.topology, phase: 'holding' } as const;
+    using _ = vi.spyOn(target.resolver, 'topology', 'get').mockReturnValue(topology);
+    expect(await faults.failover.unfinished?.(target)).toBe('the failover did not end');
   });
 
   it.each([
@@ -193,4 +252,25 @@ describe.concurrent('a drill', () => {
     await fakes.master.close();
     expect(await unfinished()).toContain('did not report its role');
   });
+});
+
+it('the command exits with 1 and prints the reason, although no write was lost', async () => {
+  await using fakes = await startFakes();
+  fakes.master.reply('unlink', ':0\r\n');
+  // No flag shortens the timeout of 60 s.
+  using _ = vi
+    .spyOn(drillModule, 'drill')
+    .mockImplementation((options) =>
+      drill({ ...options, timeoutMs: 0, client: { set: () => Promise.resolve(), close() {} } }),
+    );
+  const flags = [
+    '--name',
+    'mymaster',
+    '--sentinel',
+    `127.0.0.1:${fakes.sentinels[0]?.port}`,
+    longTimeoutFlag,
+  ];
+  const { code, stdout } = await runProgram(['drill', '--yes', ...flags]);
+  expect(stdout).toMatch(/lost +0 [^]*Failed: the master \S+ was not replaced/);
+  expect(code).toBe(1);
 });

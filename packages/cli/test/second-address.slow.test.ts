@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
 import { awaitBestTiming } from '../src/switchover/timing.ts';
 import { Operator } from './advice/operator.ts';
-import { assertNoLeaks, findings, ofRule } from './doctor-support.ts';
+import { assertNoLeaks, findings, longTimeoutFlag, longTimeouts, ofRule } from './doctor-support.ts';
 import { cli, flagsOf, pollOften, switchover } from './switchover-support.ts';
 
 assertNoLeaks();
@@ -19,8 +19,12 @@ test("a replica that gets a second address is not promoted until the doctor's co
   await pollOften(cluster);
   const [master, replica] = cluster.nodes;
   if (!master || !replica) throw new Error('Expected two nodes.');
-  const diagnose = async () => ofRule('second-address', await findings(cluster));
+  const diagnose = async () => ofRule('second-address', await findings(cluster, longTimeouts));
   expect(await diagnose()).toEqual([]);
+
+  await master.command('CONFIG', 'SET', 'replica-announce-ip', '');
+  expect(await diagnose()).toMatchObject([{ severity: 'warning', about: [master.address] }]);
+  await master.command('CONFIG', 'SET', 'replica-announce-ip', 'localhost');
 
   await replica.command('CONFIG', 'SET', 'replica-announce-ip', '127.0.0.1');
   await replica.command('CLIENT', 'KILL', 'TYPE', 'master');
@@ -36,7 +40,7 @@ test("a replica that gets a second address is not promoted until the doctor's co
     ...{ name, sentinels, master, candidate: replica, preferences: [], withoutConfigFile: [] },
     ...{ downAfterOverride: undefined, downAfterMs: 20_000, coordinated: false },
   };
-  using context = new SwitchoverContext(createServers({ name, sentinels }), plan, {
+  using context = new SwitchoverContext(createServers({ name, sentinels, ...longTimeouts }), plan, {
     ...defaultLimits,
     maxPauseMs: 5000,
   });
@@ -55,7 +59,7 @@ test("a replica that gets a second address is not promoted until the doctor's co
   expect(await diagnose()).toEqual([]);
 
   await replica.command('CONFIG', 'SET', 'maxmemory', '100mb');
-  const { stdout, stderr } = await cli(['switchover', '--yes', ...flagsOf(cluster)]);
+  const { stdout, stderr } = await cli(['switchover', '--yes', longTimeoutFlag, ...flagsOf(cluster)]);
   expect(stderr).toContain('Warning: maxmemory is 0 at the master');
   expect(stdout).toContain('Switched');
 });

@@ -17,7 +17,14 @@ afterAll(() => expectNoLeaks(before));
 
 describe('the failover command', () => {
   const master = { host: '127.0.0.1', port: 1 };
-  const limits = { maxPauseMs: 1500, prioritiesMs: 0, timingMs: 0, announcementMs: 0, verifyMs: 0 };
+  const limits = {
+    maxPauseMs: 1500,
+    prioritiesMs: 0,
+    timingMs: 0,
+    announcementMs: 0,
+    promotionCheckMs: 300,
+    verifyMs: 0,
+  };
 
   test.each([
     [false, 'SENTINEL FAILOVER mymaster'],

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
 import { type Report, reportOf } from '../src/switchover/report.ts';
 import { runSwitchover } from '../src/switchover/run.ts';
-import { assertNoLeaks } from './doctor-support.ts';
+import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
 import { Load, pollOften, stepsOf } from './switchover-support.ts';
 
 assertNoLeaks();
@@ -34,8 +34,8 @@ async function switchOver(cluster: Cluster, { old, candidate }: Roles, maxPauseM
     ...{ name, sentinels, master: old, candidate, preferences: [], withoutConfigFile: [] },
     ...{ downAfterOverride: undefined, downAfterMs: 20_000, coordinated: false },
   };
-  const limits = { ...defaultLimits, maxPauseMs, timingMs: 0, verifyMs: 100 };
-  using context = new SwitchoverContext(createServers({ name, sentinels }), plan, limits);
+  const limits = { ...defaultLimits, maxPauseMs, timingMs: 0, promotionCheckMs: 20_000, verifyMs: 100 };
+  using context = new SwitchoverContext(createServers({ name, sentinels, ...longTimeouts }), plan, limits);
   const ignore = (): void => {};
   const steps = await runSwitchover(context, new AbortController().signal, ignore, ignore);
   return reportOf(plan, context.progress, steps);
@@ -46,7 +46,8 @@ const options = { downAfterMs: 20_000, failoverTimeoutMs: 30_000 };
 describe.concurrent('a switchover in which Sentinel promotes another node', () => {
   test.each([
     ['has ended', 15_000, '+slaveof'],
-    ['still waits for the candidate', 3000, '-slaveof'],
+    // Sentinel waits 10 s for a replica to follow the new master.
+    ['still waits for the candidate', 8000, '-slaveof'],
   ])('demotes the old master without loss if the failover %s', async (_, maxPauseMs, permission) => {
     await using cluster = await startCluster(options);
     const roles = await excludeCandidate(cluster);
@@ -83,7 +84,7 @@ describe.concurrent('a switchover in which Sentinel promotes another node', () =
     client.command('SET', 'blocked', 'write').catch(() => {});
     // The write stays blocked for longer than the lease of one second.
     await eventually(async () =>
-      expect(await old.command('CLIENT', 'LIST')).toMatch(/age=[3-9] .*flags=b .*cmd=set/),
+      expect(await old.command('CLIENT', 'LIST')).toMatch(/age=([3-9]|\d\d) .*flags=b .*cmd=set/),
     );
   });
 });

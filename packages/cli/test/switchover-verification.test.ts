@@ -3,6 +3,7 @@ import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
 import { verify } from '../src/switchover/verification.ts';
+import { longTimeouts } from './doctor-support.ts';
 
 test('a running full synchronization passes the verification, but hides no other fault', async () => {
   await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
@@ -14,7 +15,7 @@ test('a running full synchronization passes the verification, but hides no other
     ...{ downAfterOverride: undefined, downAfterMs: 30_000, coordinated: false },
   };
   const limits = { ...defaultLimits, maxPauseMs: 5000, verifyMs: 100 };
-  using context = new SwitchoverContext(createServers({ name, sentinels }), plan, limits);
+  using context = new SwitchoverContext(createServers({ name, sentinels, ...longTimeouts }), plan, limits);
   await candidate.command('CONFIG', 'SET', 'repl-diskless-sync', 'yes');
   await candidate.command('CONFIG', 'SET', 'repl-diskless-sync-delay', 60);
   const startFullSync = async (): Promise<void> => {

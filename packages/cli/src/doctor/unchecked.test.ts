@@ -22,6 +22,8 @@ const everySentinel = (change: Partial<SentinelSnapshot>): Partial<Snapshot> =>
 const withoutInfo = { info: row({}), replicas: [] };
 const byName = { host: 'redis-1', port: 6379 };
 const dead = { ...withoutInfo, failure: unreachable };
+const onlyMaster = { nodes: healthySnapshot().nodes.slice(0, 1) };
+const denying = (command: string) => everySentinel({ deniedCommands: [command] });
 const markedDown = (ip: string) => replicaRow(ip, { flags: 's_down,slave' });
 
 test('every rule states what it needs', () => {
@@ -80,6 +82,35 @@ test.each<[string, Partial<Snapshot>, string | undefined]>([
   ],
   ['no-eligible-replica', settings({ flags: 'master,failover_in_progress' }), 'a failover is in progress'],
   ['down-after', settings({ 'down-after-milliseconds': 1_800_500 }), 'the sentinels are paused'],
+  ['stale-master', everyNode({ role: undefined }), 'ROLE failed on every node'],
+  ['client-users', everyNode({ clientUsers: [] }), 'CLIENT LIST failed on the master'],
+  ['renamed-commands', everyNode({ deniedCommands: ['COMMAND'] }), 'COMMAND INFO failed on every node'],
+  ['master-auth', everyNode({ allowsAnonymous: undefined }), 'ACL GETUSER failed on every node'],
+  ['server-rights', everyNode({ deniedCommands: ['ACL DRYRUN'] }), 'ACL DRYRUN failed on every node'],
+  [
+    'node-settings',
+    nodes({ '10.0.0.2': { config: row({}) }, '10.0.0.3': { config: row({}) } }),
+    'no replica could be queried with CONFIG GET',
+  ],
+  ['node-settings', everyNode({ config: row({}) }), 'CONFIG GET failed on the master'],
+  ['false-alarm', denying('SENTINEL MASTER'), 'SENTINEL MASTER failed on every sentinel'],
+  ['false-alarm', everyNode(dead), 'no node could be queried'],
+  ['no-eligible-replica', onlyMaster, 'the sentinels report no replica'],
+  ['no-eligible-replica', nodes({ '10.0.0.1': { role: 'replica' } }), 'the master is not known to work'],
+  ['client-users', everyNode({ allowsAnonymous: undefined }), 'ACL GETUSER failed on the master'],
+  ['client-users', onlyMaster, 'no replica could be queried with ACL GETUSER'],
+  ['master-auth', everyNode({ config: row({}) }), 'CONFIG GET failed on every node'],
+  ['protected-mode', everyNode({ config: row({}) }), 'CONFIG GET failed on every node'],
+  ['protected-mode', everyNode({ allowsAnonymous: undefined }), 'ACL GETUSER failed on every node'],
+  ['leftover-sentinel', denying('SENTINEL SENTINELS'), 'SENTINEL SENTINELS failed on every sentinel'],
+  ['sentinel-peers', denying('SENTINEL SENTINELS'), 'SENTINEL SENTINELS failed on every sentinel'],
+  ['replica-lag', everyNode(withoutInfo), 'INFO failed on the master'],
+  ['replica-lag', everyNode({ replicas: [] }), 'the master lists no replica as online'],
+  ['unconfirmed-replica', everyNode(withoutInfo), 'INFO failed on the master'],
+  ['unconfirmed-replica', everyNode({ replicas: [] }), 'the master lists no replica as online'],
+  ['min-replicas', everyNode({ config: row({}) }), 'CONFIG GET failed on every node'],
+  ['min-replicas', onlyMaster, 'the sentinels report no replica'],
+  ['single-host', denying('SENTINEL REPLICAS'), 'SENTINEL REPLICAS failed on every sentinel'],
   ['tilt', everyNode(dead), undefined],
 ])('%s, case %#', (name, change, missing) => {
   const found = runRules(healthySnapshot(change), named).filter(({ rule }) => rule === name);

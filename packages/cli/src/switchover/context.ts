@@ -11,6 +11,8 @@ export interface Limits {
   /** How long to wait for the point in the leader's polling cycle that keeps the write pause shortest. */
   readonly timingMs: number;
   readonly announcementMs: number;
+  /** The check for a promotion before a rollback. Writes stay paused, so a sentinel that hangs must not delay it for long. */
+  readonly promotionCheckMs: number;
   readonly verifyMs: number;
 }
 
@@ -18,6 +20,7 @@ export const defaultLimits: Omit<Limits, 'maxPauseMs'> = {
   prioritiesMs: 15_000,
   timingMs: 12_000,
   announcementMs: 6000,
+  promotionCheckMs: 300,
   verifyMs: 10_000,
 };
 

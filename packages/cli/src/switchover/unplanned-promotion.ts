@@ -7,12 +7,9 @@ import type { SwitchoverContext } from './context.ts';
 import { FatalError } from './poll.ts';
 import { isMaster } from './role.ts';
 
-/** Writes stay paused during the check, so a sentinel that hangs must not delay a rollback for long. */
-const checkTimeoutMs = 300;
-
 /** The node that any sentinel has promoted in place of the old master, also in a failover that someone else started. */
 export async function findPromoted(context: SwitchoverContext): Promise<NodeAddress | undefined> {
-  const timeout = once(AbortSignal.timeout(checkTimeoutMs), 'abort').then(() => undefined);
+  const timeout = once(AbortSignal.timeout(context.limits.promotionCheckMs), 'abort').then(() => undefined);
   const queries = context.sentinels.map((sentinel) => promotedBy(sentinel, context).catch(() => undefined));
   const found = await Promise.all(queries.map((query) => Promise.race([query, timeout])));
   return found.find((address) => address !== undefined);

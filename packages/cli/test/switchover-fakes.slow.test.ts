@@ -1,0 +1,144 @@
+import { createServers, formatAddress } from '@switchmaster/core';
+import { startFakeNode, startFakeSentinel } from '@switchmaster/testing';
+import { describe, expect, it } from 'vitest';
+import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
+import { demote } from '../src/switchover/demotion.ts';
+import { abortFailover, requestFailover } from '../src/switchover/promotion.ts';
+import { assertNoRestart } from '../src/switchover/restart.ts';
+import { assertHasEveryWrite } from '../src/switchover/unplanned-promotion.ts';
+import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
+
+assertNoLeaks();
+
+const denied = '-NOPERM no permissions\r\n';
+
+function infoReply(fields: Readonly<Record<string, string | number>>): string {
+  const text = Object.entries(fields)
+    .map(([field, value]) => `${field}:${value}\r\n`)
+    .join('');
+  return `$${text.length}\r\n${text}\r\n`;
+}
+
+async function startFakes({ coordinated = false, promotionCheckMs = 20_000 } = {}) {
+  const master = await startFakeNode();
+  const candidate = await startFakeNode({ role: 'replica', master });
+  const other = await startFakeNode({ role: 'replica', master });
+  const leader = await startFakeSentinel({ master });
+  const peer = await startFakeSentinel({ master });
+  for (const command of ['multi', 'replicaof', 'exec', 'failover']) master.reply(command, '+OK\r\n');
+  leader.reply('sentinel reset', ':1\r\n');
+  const deployment = {
+    name: 'mymaster',
+    sentinels: [leader, peer].map(({ host, port }) => ({ host, port })),
+  };
+  const plan = {
+    ...{ ...deployment, master, candidate, preferences: [], withoutConfigFile: [] },
+    ...{ downAfterOverride: undefined, downAfterMs: 20_000, coordinated },
+  };
+  const limits = { ...defaultLimits, maxPauseMs: 5000, promotionCheckMs };
+  const context = new SwitchoverContext(createServers({ ...deployment, ...longTimeouts }), plan, limits);
+  const all = [leader, peer, other, candidate, master];
+  return {
+    ...{ master, candidate, other, leader, peer, context },
+    wasSent: (command: string) =>
+      all.some(({ received }) => received.some(({ text }) => text.startsWith(command))),
+    /** Starts a failover, in which the leader has selected a replica, but still reports the old master. */
+    async failOver({ host, port } = candidate) {
+      await requestFailover(context.leader, context);
+      leader.group('mymaster').fields = { flags: 'master,failover_in_progress' };
+      leader.replicas = [{ host, port, fields: { flags: 'slave,promoted' } }];
+    },
+    async [Symbol.asyncDispose]() {
+      context[Symbol.dispose]();
+      for (const one of all) await one.close();
+    },
+  };
+}
+
+describe("the abort of a switchover's own failover", () => {
+  it('continues with another node whose promotion the leader has not reported yet', async () => {
+    await using fakes = await startFakes();
+    fakes.context.progress.runId = 'candidate';
+    await fakes.failOver(fakes.other);
+    fakes.other.promote();
+    expect(await abortFailover(fakes.context)).toMatchObject({ outcome: 'promoted' });
+    expect(fakes.context.candidate.label).toBe(formatAddress(fakes.other));
+    expect(fakes.wasSent('SENTINEL RESET')).toBe(false);
+    expect(await assertNoRestart(fakes.context)).toBe(true);
+  });
+
+  it('resets the leader if the selected node is still a replica', async () => {
+    await using fakes = await startFakes();
+    await fakes.failOver(fakes.other);
+    expect(await abortFailover(fakes.context)).toMatch('no failover is in progress');
+    expect(fakes.wasSent('SENTINEL RESET')).toBe(true);
+  });
+
+  it('resets the leader if the promotion was not announced in time', async () => {
+    await using fakes = await startFakes();
+    await fakes.failOver();
+    fakes.candidate.promote();
+    fakes.context.progress.promotedAt = performance.now();
+    expect(await abortFailover(fakes.context)).toMatch('no failover is in progress');
+    expect(fakes.wasSent('SENTINEL RESET')).toBe(true);
+  });
+
+  it('fails if the leader cannot be queried, unless another sentinel reports a promotion', async () => {
+    await using fakes = await startFakes();
+    await fakes.failOver();
+    fakes.leader.reply('sentinel', denied);
+    await expect(abortFailover(fakes.context)).rejects.toThrow('NOPERM');
+    fakes.peer.switchMaster(fakes.other);
+    expect(await abortFailover(fakes.context)).toMatchObject({ outcome: 'promoted' });
+  });
+});
+
+describe('a switchover that has started no failover', () => {
+  it('aborts none on the master', async () => {
+    await using fakes = await startFakes({ coordinated: true });
+    expect(await abortFailover(fakes.context)).toBe('no failover was started');
+    expect(fakes.wasSent('FAILOVER ABORT')).toBe(false);
+  });
+
+  it('is rolled back before the query to a sentinel that hangs has timed out', async () => {
+    await using fakes = await startFakes({ promotionCheckMs: 1 });
+    await fakes.context.leader.request('PING');
+    fakes.leader.hang();
+    const pending = fakes.context.leader.request('PING');
+    expect(await Promise.race([pending, abortFailover(fakes.context)])).toBe('no failover was started');
+  });
+
+  it('is not rolled back after a promotion, even if the pause cannot be extended', async () => {
+    await using fakes = await startFakes();
+    fakes.peer.switchMaster(fakes.other);
+    fakes.master.reply('client pause', denied);
+    expect(await abortFailover(fakes.context)).toMatchObject({ outcome: 'promoted' });
+  });
+
+  it.each([false, true])(
+    'keeps the data of the old master if someone else promotes the candidate (coordinated: %s)',
+    async (coordinated) => {
+      await using fakes = await startFakes({ coordinated });
+      fakes.candidate.promote();
+      fakes.peer.switchMaster(fakes.candidate);
+      await abortFailover(fakes.context);
+      await expect(demote(fakes.context)).rejects.toThrow(/may lack writes.*BGSAVE/);
+      expect(fakes.wasSent('REPLICAOF')).toBe(false);
+    },
+  );
+});
+
+it.each([
+  ['has every byte', true, 'master', {}],
+  ['lacks the last byte', false, 'master', { second_repl_offset: 100 }],
+  ['has replicated another master', false, 'master', { master_replid2: 'other' }],
+  ['is a replica again', false, 'master', { role: 'slave' }],
+  ['is already replicated by the old master', true, 'slave', { second_repl_offset: 50 }],
+])('an unplanned master that %s allows the demotion: %s', async (_, isAllowed, role, change) => {
+  await using fakes = await startFakes();
+  const successor = { role: 'master', master_replid2: 'old', second_repl_offset: 101 };
+  fakes.master.reply('info', infoReply({ role, master_replid: 'old', master_repl_offset: 100 }));
+  fakes.candidate.reply('info', infoReply({ ...successor, ...change }));
+  const refusal = expect.stringContaining('may lack writes') as unknown;
+  expect(await assertHasEveryWrite(fakes.context).catch(String)).toEqual(isAllowed ? true : refusal);
+});
