@@ -21,6 +21,17 @@ describe('Memory', () => {
     expect(memory.fresh('a', 60)).toBe('2');
   });
 
+  it.each([
+    [60, undefined],
+    [6000, undefined],
+    [11_000, '1'],
+  ])('a value with a TTL of 50 ms that Redis still has after %i ms is cached as %s', (now, expected) => {
+    const memory = new Memory(settings);
+    memory.written('a', '1', 0, 50);
+    memory.completeRead(memory.beginRead('a'), '1', now);
+    expect(memory.fresh('a', now)).toBe(expected);
+  });
+
   it('caches the result of a read', () => {
     const memory = new Memory(settings);
     memory.completeRead(memory.beginRead('a'), '1', 0);

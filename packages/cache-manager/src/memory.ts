@@ -20,6 +20,9 @@ const bytesPerCharacter = 2;
 /** Keyv checks the expiry a moment after the read, and on another clock. */
 const expiryMarginMs = 10;
 
+/** In Redis, a TTL starts when the write runs, which can be seconds later in a failover. */
+const maxWriteDelayMs = 10_000;
+
 /** A read from Redis that is in flight. If the key changes in the meantime, the reply is not cached. */
 export interface PendingRead {
   readonly key: string;
@@ -98,9 +101,11 @@ export class Memory {
     if (reads?.delete(read) && reads.size === 0) this.#pendingReads.delete(read.key);
   }
 
+  /** If Redis still has a value long after its expiry, another store has set it again. */
   #expiryOf(key: string, value: string, now: number): number {
     const entry = this.#entries.peek(key);
-    return entry?.value === value ? entry.expiresAt : now + remainingMs(value);
+    const isSameWrite = entry?.value === value && now < entry.expiresAt + maxWriteDelayMs;
+    return isSameWrite ? entry.expiresAt : now + remainingMs(value);
   }
 
   #read(key: string, now: number, maxAgeMs: number): string | undefined {
