@@ -10,6 +10,7 @@ export class ScriptedClient {
   /** The commands that fail at once, ahead of any delayed replies. */
   refused: readonly string[] = [];
   #delay: { readonly names: readonly string[]; readonly ended: Promise<void> } | undefined;
+  #nextStart: Promise<void> | undefined;
 
   /** These commands still run at once. Returns a function that delivers their replies. */
   delayReplies(...names: string[]): () => void {
@@ -19,8 +20,19 @@ export class ScriptedClient {
     return deliver;
   }
 
+  /** Later commands overtake the next one. Returns a function that runs it. */
+  delayNextCommand(): () => void {
+    let run = (): void => {};
+    this.#nextStart = new Promise((resolve) => (run = resolve));
+    onTestFinished(() => run());
+    return run;
+  }
+
   async sendCommand([name = '', ...args]: readonly string[]): Promise<unknown> {
     if (this.refused.includes(name)) throw new Error('The queue is full');
+    const start = this.#nextStart;
+    this.#nextStart = undefined;
+    if (start) await start;
     const reply = this.#run(name, args);
     if (this.#delay?.names.includes(name)) await this.#delay.ended;
     return reply;

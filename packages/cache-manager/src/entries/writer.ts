@@ -37,13 +37,18 @@ export class EntryWriter {
     const { journal, memory, connection, writeTimeoutMs } = this.#options;
     memory?.written(write.name, write.value, performance.now(), Number(write.ttlMs ?? Infinity));
     const mark = journal.nextMark();
+    const command = this.#toSet(write);
+    const batch = [write];
+    journal.beginWrites(batch, mark);
     const finish = (reply: unknown): boolean => {
+      journal.endWrites(batch);
       const isStored = this.#recordWrite(write, mark, reply);
       this.#options.errors.throwIfEnabled(reply);
       return isStored;
     };
-    if (isTagCounter(write.name)) return connection.track(() => this.#raiseCounter(write).then(finish));
-    return connection.requestFor(this.#toSet(write), writeTimeoutMs, finish);
+    if (isTagCounter(write.name))
+      return connection.track(() => this.#raiseCounter(write.name, command).then(finish));
+    return connection.requestFor(command, writeTimeoutMs, finish);
   }
 
   async writeMany(writes: readonly Write[]): Promise<boolean[]> {
@@ -54,10 +59,10 @@ export class EntryWriter {
     for (const { name, value, ttlMs } of writes) memory?.written(name, value, now, Number(ttlMs ?? Infinity));
     const mark = journal.nextMark();
     const writeBatch = async (batch: readonly Write[]): Promise<boolean[]> => {
-      const replies = await connection.requestAll(
-        batch.map((write) => this.#toSet(write)),
-        writeTimeoutMs,
-      );
+      const commands = batch.map((write) => this.#toSet(write));
+      journal.beginWrites(batch, mark);
+      const replies = await connection.requestAll(commands, writeTimeoutMs);
+      journal.endWrites(batch);
       const results = batch.map((write, at) => this.#recordWrite(write, mark, replies[at]));
       for (const reply of replies) errors.throwIfEnabled(reply);
       return results;
@@ -119,10 +124,10 @@ export class EntryWriter {
     }
   }
 
-  async #raiseCounter(write: Write): Promise<unknown> {
-    const reply = await this.#tagCounters.raise(this.#toSet(write));
+  async #raiseCounter(name: string, command: string[]): Promise<unknown> {
+    const reply = await this.#tagCounters.raise(command);
     // Redis may have stored a higher version.
-    if (!(reply instanceof Failure)) this.#options.memory?.deleted(write.name);
+    if (!(reply instanceof Failure)) this.#options.memory?.deleted(name);
     return reply;
   }
 
@@ -139,6 +144,8 @@ export class EntryWriter {
     const { journal, connection, errors, memory } = this.#options;
     if (!(reply instanceof Failure)) {
       journal.written(name, mark);
+      // The journal may have waited for this write before it deletes the key.
+      if (mark < this.#lastFailedMark) void connection.flush();
       return true;
     }
     // With `throwOnErrors`, the caller learns of the failure, and would take a deleted entry for one that never existed.
@@ -178,7 +185,7 @@ export class EntryWriter {
 
   #invalidate(name: string, prefix: string, mark: number): void {
     this.#lastFailedMark = Math.max(this.#lastFailedMark, mark);
-    this.#options.journal.invalidate(name, prefix);
+    this.#options.journal.invalidate(name, prefix, mark);
   }
 }
 

@@ -52,3 +52,17 @@ it('reports a stale key that the user may not delete', async () => {
   await createReplayer(journal, () => Promise.reject(new Error('NOPERM no access')), onRejected).replay();
   expect(onRejected.mock.calls).toMatchObject([[{ code: 'AUTH_REFUSED' }]]);
 });
+
+it.each([
+  ['before', 1, 'switchmaster:probe'],
+  ['after', 3, 'n::a'],
+])('if a pending write started %s the failed delete (at %i), a recovery deletes %s', async (_, mark, key) => {
+  const journal = new Journal({ maxKeys: 10, windowMs: 1000 });
+  journal.deleted(['n::a'], 0);
+  journal.beginWrites([{ name: 'n::a' }], mark);
+  journal.invalidate('n::a', 'n::', 2);
+  journal.requeueRecentDeletes(0, 0);
+  const request = vi.fn<(command: string[]) => Promise<number>>().mockResolvedValue(0);
+  await createReplayer(journal, request).replay({ probe: true });
+  expect(request.mock.calls.map(([command]) => command)).toEqual([['UNLINK', key]]);
+});

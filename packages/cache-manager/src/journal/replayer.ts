@@ -42,9 +42,9 @@ export class Replayer {
    */
   async replay(options: { readonly probe?: boolean } = {}): Promise<ReplayResult> {
     const { journal } = this.#options;
-    const batches: string[][] = options.probe === true && !journal.hasKeys ? [[]] : [];
     // Taking each batch separately needs quadratic time, because a Map iterates over its deleted entries.
     const all = journal.take(Infinity);
+    const batches: string[][] = options.probe === true && all.length === 0 ? [[]] : [];
     for (let at = 0; at < all.length; at += maxKeysPerCommand)
       batches.push(all.slice(at, at + maxKeysPerCommand));
     const results = await Promise.all(batches.map((keys) => this.#unlink(keys)));
