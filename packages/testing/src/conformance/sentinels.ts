@@ -105,7 +105,10 @@ export const sentinels: readonly Scenario[] = [
       );
       await Promise.all(clients.map((client) => client.command('GET', 'key')));
       for (const sentinel of t.cluster.sentinelHandles) {
-        await eventually(async () => assert.equal((await connectionsTo(sentinel)).length, 1));
+        await eventually(async () => {
+          const lines = await connectionsTo(sentinel);
+          assert.equal(lines.length, 1, `expected one connection, but found:\n${lines.join('\n')}`);
+        });
       }
     },
   },
