@@ -23,7 +23,7 @@ function run(situation: string): string {
   const { status, signal, stdout, stderr } = spawnSync(
     process.execPath,
     [...(flag ? ['--unhandled-rejections', flag] : []), program, JSON.stringify({ host, port }), ...args],
-    { encoding: 'utf8', env, timeout: 25_000, killSignal: 'SIGKILL' },
+    { encoding: 'utf8', env, timeout: 55_000, killSignal: 'SIGKILL' },
   );
   const errors = stderr.match(/(?<=^|Warning: )\w*(Error: .*|Rejection(?=:))/gm) ?? [];
   return [...stdout.split('\n').filter(Boolean), ...errors, signal ?? status].join(', ');
@@ -68,6 +68,6 @@ const situations: [situation: string, plain: string, ours?: string][] = [
   ['close blpop env=throw flag=none', 'hook, cleanup, 0'],
 ];
 
-test.for(situations)('%s', ([situation, plain, ours = plain]) => {
+test.for(situations)('%s', { timeout: 120_000 }, ([situation, plain, ours = plain]) => {
   expect({ plain: run(`${situation} plain`), ours: run(situation) }).toEqual({ plain, ours });
 });

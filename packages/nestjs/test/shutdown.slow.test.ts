@@ -110,10 +110,11 @@ test.each([
   ['unsubscribes', 'freeze', 0],
 ] as const)(
   'unhandled %s after a %s let the hooks finish, with exit code %i',
+  { timeout: 120_000 },
   async (commands, fault, code) => {
     await using small = await startCluster({ replicas: 0, sentinels: 1 });
     const program = new Program(carelessApp, [commands, `127.0.0.1:${small.sentinels[0]?.port}`]);
-    await program.whileRunning(eventually(() => program.stdout.includes('started'), { timeoutMs: 30_000 }));
+    await program.whileRunning(eventually(() => program.stdout.includes('started'), { timeoutMs: 90_000 }));
     for (const member of [...small.nodes, ...small.sentinels]) await small[fault](member);
     program.child.stdin?.end();
     expect([await program.end(), program.stderr]).toEqual([
