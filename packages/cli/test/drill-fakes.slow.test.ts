@@ -121,7 +121,7 @@ describe.concurrent('the request for a failover', () => {
     fakes.list({}, { ip: 'localhost' });
     fakes.reply('sentinel replicas', denied);
     fakes.master.replicas = [fakes.replica];
-    await expect(requestFailover(fakes.context)).rejects.toThrow('a replica is not connected');
+    await expect(requestFailover(fakes.context)).rejects.toThrow(/replica is not connected.*SENTINEL RESET/);
   });
 
   it('does not go to a sentinel whose replicas could not be checked', async () => {
@@ -143,17 +143,30 @@ describe.concurrent('the request for a failover', () => {
     expect(fakes.requests()).toBe(0);
   });
 
-  it.each([denied, undefined])(
-    'warns if the replicas cannot be counted, with INFO replaced by %j',
-    async (info) => {
-      await using fakes = await startFakes();
-      for (const command of ['sentinel master', 'sentinel replicas']) fakes.reply(command, denied);
-      fakes.master.replicas = [fakes.replica];
-      fakes.master.reply('info', info);
-      await requestFailover(fakes.context);
-      expect([fakes.requests(), fakes.lines]).toEqual([1, [expect.stringContaining('it is unknown')]]);
-    },
-  );
+  it('asks the master if only SENTINEL MASTER is denied', async () => {
+    await using fakes = await startFakes();
+    fakes.reply('sentinel master', denied);
+    await expect(requestFailover(fakes.context)).rejects.toThrow('no replica is connected');
+  });
+
+  it.each([
+    [['sentinel master'], 'SENTINEL MASTER on the sentinels'],
+    [['sentinel master', 'sentinel replicas'], 'SENTINEL MASTER on the sentinels'],
+    [['sentinel replicas', 'info'], 'INFO on the nodes'],
+    [
+      ['sentinel master', 'sentinel replicas', 'info'],
+      'SENTINEL MASTER on the sentinels and INFO on the nodes',
+    ],
+  ])('warns without %j', async (commands, missing) => {
+    await using fakes = await startFakes();
+    for (const command of commands) (command === 'info' ? fakes.master : fakes).reply(command, denied);
+    fakes.master.replicas = [fakes.replica];
+    await requestFailover(fakes.context);
+    expect([fakes.requests(), fakes.lines]).toEqual([
+      1,
+      [expect.stringMatching(`it is unknown.*Allow ${missing}$`)],
+    ]);
+  });
 
   it.each([
     ['INPROG', 1],

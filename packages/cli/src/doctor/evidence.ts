@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import { pauseOf } from '../pause/state.ts';
 import { list } from './format.ts';
 import { isFailingOver, masterState } from './master-state.ts';
+import { unlistedReplicaHint } from './sentinel-reset.ts';
 import {
   addressesOf,
   countUnlistedReplicas,
@@ -109,7 +110,9 @@ export const everyLink: Evidence = (snapshot) => {
   const unlisted = Math.min(...monitoringSentinels(snapshot).map(countUnlistedReplicas));
   const online = masterOf(snapshot)?.replicas.filter((row) => row.get('state') === 'online') ?? [];
   const isMissing = unlisted > 0 && online.length < running.length + unlisted;
-  return isMissing ? 'a replica that the sentinels do not list may be disconnected' : undefined;
+  return isMissing
+    ? `a replica that the sentinels do not list may be disconnected. ${unlistedReplicaHint}`
+    : undefined;
 };
 
 /** The replication ID shows where a link leads, under any of the master's addresses. */

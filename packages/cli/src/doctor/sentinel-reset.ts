@@ -6,6 +6,9 @@ import { monitoringSentinels, type NodeSnapshot, type Snapshot } from './snapsho
 /** Long enough for a sentinel to rediscover the other sentinels and the replicas. */
 const resetIntervalMs = 30_000;
 
+/** Sentinel keeps counting a replica that was removed, or has moved to another address. */
+export const unlistedReplicaHint: string = `Allow SENTINEL REPLICAS if it is denied. If that replica was removed or has moved, run SENTINEL RESET on one sentinel at a time, ${resetIntervalMs / 1000} s apart, while all other nodes are up`;
+
 /**
  * Advice to run `SENTINEL RESET`, which drops decommissioned servers from a sentinel's lists. The sentinels are reset
  * one at a time, so that a failover stays possible.

@@ -11,6 +11,7 @@ import {
 } from '../../test/healthy-snapshot.ts';
 import { rules } from './rules/index.ts';
 import { runRules } from './run-rules.ts';
+import { unlistedReplicaHint } from './sentinel-reset.ts';
 import type { NodeSnapshot, SentinelSnapshot, Snapshot } from './snapshot.ts';
 import { requiredEvidence, requiringEvidence } from './unchecked.ts';
 
@@ -63,7 +64,7 @@ test.each<[string, Partial<Snapshot>, string | undefined]>([
   [
     'replica-link',
     settings({ 'num-slaves': 3 }),
-    'a replica that the sentinels do not list may be disconnected',
+    `a replica that the sentinels do not list may be disconnected. ${unlistedReplicaHint}`,
   ],
   ['second-address', everyNode({ config: row({}) }), undefined],
   [

@@ -1,16 +1,15 @@
 import { formatAddress, type NodeAddress, ReplyError, sameAddress } from '@switchmaster/core';
 import { query } from '../deployment.ts';
+import { list } from '../doctor/format.ts';
 import { toRow, toStrings } from '../replies.ts';
 import { awaitReadiness } from './readiness.ts';
 import type { DrillContext, DrillTarget } from './target.ts';
 
 /** Sends `SENTINEL FAILOVER` to one sentinel after another, until a failover may be running. */
 export async function requestFailover(context: DrillContext): Promise<void> {
-  const { sentinels, isUnchecked } = await awaitReadiness(context);
-  if (isUnchecked)
-    context.log(
-      'Warning: it is unknown whether the replicas have synchronized. Allow SENTINEL REPLICAS on the sentinels, and INFO on the nodes',
-    );
+  const { sentinels, denied } = await awaitReadiness(context);
+  if (denied.length > 0)
+    context.log(`Warning: it is unknown whether every replica has synchronized. Allow ${list(denied)}`);
   let failure: Error | undefined = new Error(
     'no sentinel is connected, so the failover cannot be started. Run "switchmaster doctor"',
   );

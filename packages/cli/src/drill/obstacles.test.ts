@@ -74,3 +74,9 @@ it.each<[string, Row[], 'wait' | 'start']>([
   const sentinel = aSentinel(1, { master: masterRow({ 'num-slaves': 2 }), replicas });
   expect(findObstacleAtMaster(info, [sentinel])?.action ?? 'start').toBe(action);
 });
+
+it('expects no number of links without SENTINEL MASTER, because a listed replica may be chained', () => {
+  const info = new Map([['slave0', 'ip=10.0.0.3,port=6379,state=online']]);
+  const chained = replica({ 'master-host': '10.0.0.3', 'master-port': 6379, 'slave-priority': 0 });
+  expect(findObstacleAtMaster(info, [aSentinel(1, { master: row({}), ...chained })])).toBeUndefined();
+});

@@ -3,6 +3,7 @@ import { formatAddress } from '@switchmaster/core';
 import { parseMasterView, parseReplicaView, replicaExclusion } from '@switchmaster/core/internal';
 import { list } from '../doctor/format.ts';
 import { listedTwice } from '../doctor/listed-twice.ts';
+import { unlistedReplicaHint } from '../doctor/sentinel-reset.ts';
 import { countUnlistedReplicas, hasFlag, isRowOf, type SentinelSnapshot } from '../doctor/snapshot.ts';
 import { parseFields, type Row, toAddress } from '../replies.ts';
 
@@ -33,9 +34,10 @@ export function findObstacleAtMaster(info: Row, sentinels: readonly SentinelRepl
   if (replicas.length === 0) return wait('no replica is connected to the master');
   const behind = replicas.find((row) => row.get('state') !== 'online');
   if (behind) return wait(`${labelOf(behind)} is still synchronizing`);
-  if (sentinels.every((one) => replicas.length >= expectedLinks(one))) return undefined;
+  const counting = sentinels.filter(({ master }) => master.has('num-slaves'));
+  if (counting.every((one) => replicas.length >= expectedLinks(one))) return undefined;
   return wait(
-    'a replica is not connected to the master, and may be promotable (SENTINEL REPLICAS is denied, or omits it)',
+    `an unlisted replica is not connected to the master, and may be promotable. ${unlistedReplicaHint}`,
   );
 }
 

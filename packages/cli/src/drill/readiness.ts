@@ -16,8 +16,8 @@ const pollMs = 250;
 export interface Readiness {
   /** The sentinels that replied. Only these may lead the failover, because each selects from its own list. */
   readonly sentinels: readonly NodeAddress[];
-  /** Set if the user may not run the commands that show the state of the replicas. */
-  readonly isUnchecked?: boolean;
+  /** The denied commands that leave the state of the replicas unknown. */
+  readonly denied: readonly string[];
 }
 
 /** Waits until every replica that the sentinels can promote has synchronized. Throws if a failover stays unsafe. */
@@ -45,16 +45,17 @@ async function check(target: DrillTarget): Promise<Readiness | Obstacle> {
   const obstacle = findObstacle(replies);
   if (obstacle) return obstacle;
   const sentinels = replies.map(({ address }) => address);
-  if (replies.every(({ isComplete }) => isComplete)) return { sentinels };
+  if (replies.every(({ isComplete }) => isComplete)) return { sentinels, denied: [] };
   using master = await target.servers.connect('node', target.master);
   const info = await query(master, 'INFO', 'replication');
-  if (info instanceof ReplyError) return { sentinels, isUnchecked: true };
-  const isCountUnknown = replies.every((one) => !one.master.has('num-slaves'));
-  return findObstacleAtMaster(parseInfo(info), replies) ?? { sentinels, isUnchecked: isCountUnknown };
+  const isCountKnown = replies.some((one) => one.master.has('num-slaves'));
+  const denied = isCountKnown ? [] : ['SENTINEL MASTER on the sentinels'];
+  if (info instanceof ReplyError) return { sentinels, denied: [...denied, 'INFO on the nodes'] };
+  return findObstacleAtMaster(parseInfo(info), replies) ?? { sentinels, denied };
 }
 
 interface Listing extends SentinelReplies {
-  /** False if `SENTINEL REPLICAS` is denied, or omits a replica with `replica-announced no`. */
+  /** False if either query is denied, or the list omits a replica with `replica-announced no`. */
   readonly isComplete: boolean;
 }
 
@@ -71,6 +72,6 @@ async function querySentinel({ servers, name }: DrillTarget, address: NodeAddres
   using sentinel = await servers.connect('sentinel', address);
   const master = toRow(await query(sentinel, 'SENTINEL', 'MASTER', name));
   const reply = await query(sentinel, 'SENTINEL', 'REPLICAS', name);
-  const isComplete = Array.isArray(reply) && reply.length >= Number(master.get('num-slaves') ?? 0);
+  const isComplete = Array.isArray(reply) && reply.length >= Number(master.get('num-slaves') ?? Infinity);
   return { address, master, replicas: toRows(reply), isComplete };
 }
