@@ -108,6 +108,20 @@ describe('a switchover that has started no failover', () => {
     expect(await Promise.race([pending, abortFailover(fakes.context)])).toBe('no failover was started');
   });
 
+  it('is not rolled back before a sentinel has answered', async () => {
+    await using fakes = await startFakes({ promotionCheckMs: 1 });
+    fakes.leader.reply('sentinel', denied);
+    fakes.peer.switchMaster(fakes.other);
+    fakes.peer.delay('sentinel', 100);
+    expect(await abortFailover(fakes.context)).toMatchObject({ outcome: 'promoted' });
+  });
+
+  it('is rolled back if no sentinel can be queried', async () => {
+    await using fakes = await startFakes();
+    for (const one of [fakes.leader, fakes.peer]) one.reply('sentinel', denied);
+    expect(await abortFailover(fakes.context)).toBe('no failover was started');
+  });
+
   it('is not rolled back after a promotion, even if the pause cannot be extended', async () => {
     await using fakes = await startFakes();
     fakes.peer.switchMaster(fakes.other);

@@ -11,7 +11,7 @@ export interface Limits {
   /** How long to wait for the point in the leader's polling cycle that keeps the write pause shortest. */
   readonly timingMs: number;
   readonly announcementMs: number;
-  /** The check for a promotion before a rollback. Writes stay paused, so a sentinel that hangs must not delay it for long. */
+  /** How long a rollback waits for the other sentinels once the first has answered. Writes stay paused meanwhile. */
   readonly promotionCheckMs: number;
   readonly verifyMs: number;
 }

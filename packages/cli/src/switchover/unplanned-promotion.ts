@@ -9,9 +9,13 @@ import { isMaster } from './role.ts';
 
 /** The node that any sentinel has promoted in place of the old master, also in a failover that someone else started. */
 export async function findPromoted(context: SwitchoverContext): Promise<NodeAddress | undefined> {
+  const queries = context.sentinels.map((sentinel) => promotedBy(sentinel, context));
+  // On a slow network, the time limit could pass before any sentinel has answered.
+  await Promise.any(queries).catch(() => {});
   const timeout = once(AbortSignal.timeout(context.limits.promotionCheckMs), 'abort').then(() => undefined);
-  const queries = context.sentinels.map((sentinel) => promotedBy(sentinel, context).catch(() => undefined));
-  const found = await Promise.all(queries.map((query) => Promise.race([query, timeout])));
+  const found = await Promise.all(
+    queries.map((query) => Promise.race([query, timeout]).catch(() => undefined)),
+  );
   return found.find((address) => address !== undefined);
 }
 
