@@ -144,8 +144,8 @@ export class EntryWriter {
     const { journal, connection, errors, memory } = this.#options;
     if (!(reply instanceof Failure)) {
       journal.written(name, mark);
-      // The journal may have waited for this write before it deletes the key.
-      if (mark < this.#lastFailedMark) void connection.flush();
+      // A flush would come after the caller's next write. If this delete fails, the key stays in the journal.
+      if (journal.needsDelete(name, mark)) this.#unlink([name], prefix).catch(() => {});
       return true;
     }
     // With `throwOnErrors`, the caller learns of the failure, and would take a deleted entry for one that never existed.
