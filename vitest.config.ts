@@ -9,11 +9,14 @@ const conditions = ['@switchmaster/source', 'module', 'node', 'development|produ
 const core = ['packages/core/test/**/*.test.ts'];
 /** In the testing package, the tests in src/ start servers too. */
 const onServers = ['{packages,apps}/*/test/**/*.test.ts', 'packages/testing/src/**/*.test.ts'];
-/** Importing a preload hook, or calling `register()`, affects the whole process. */
-const patching = [
+/** Each of these files gets its own process. */
+const isolated = [
+  // Importing a preload hook, or calling `register()`, affects the whole process.
   'packages/ioredis/test/readme.test.ts',
   'packages/ioredis/test/register-idle.test.ts',
   'packages/node-redis/test/register.slow.test.ts',
+  // Nest closes nothing if a provider fails. The resolvers that remain would connect to later servers on the same ports.
+  'packages/nestjs/test/module.test.ts',
 ];
 const units = ['{packages,apps}/*/src/**/*.test.ts', 'test/*.test.ts'];
 /** These tests only watch for new members of Node.js or of a peer, so only the daily workflow runs them. */
@@ -52,8 +55,8 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
   const skipped = isShort ? [...latest, '**/*.slow.test.ts'] : latest;
   return [
     project('core', core, skipped),
-    project('servers', onServers, [...core, ...patching, ...skipped]),
-    { extends: true, test: { name: 'patching', include: patching, exclude: skipped, isolate: true } },
+    project('servers', onServers, [...core, ...isolated, ...skipped]),
+    { extends: true, test: { name: 'isolated', include: isolated, exclude: skipped, isolate: true } },
     // These tests wait for no election, so one that hangs can fail sooner.
     project('units', units, [...onServers, ...skipped], { testTimeout: 15_000 }),
     // `pnpm typecheck` checks these files too.
