@@ -51,6 +51,10 @@ const targets = {
   'valkey-glide': { sources: ['calls'], tests: ['src/*', 'test/{access,commands,hold}'] },
   'cache-manager/journal': { sources: ['journal/*'], tests: cacheTests },
   'cache-manager/entries': { sources: ['entries/*'], tests: cacheTests },
+  'cache-manager/queue': {
+    sources: ['redis/request-queue', 'redis/pipeline', 'redis/held-writes'],
+    tests: ['src/redis/request-queue', ...cacheTests],
+  },
 };
 
 const args = process.argv.slice(2);
