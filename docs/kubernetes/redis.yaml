@@ -106,7 +106,8 @@ data:
         timeout 2 redis-cli -p 6379 ROLE | grep -qx slave && exit 0
       elif ! echo "$state" | grep -q failover_in_progress; then
         echo "$state" | grep -qxF "$me" || exit 0
-        # Sentinel would also promote a replica that is still synchronizing, however old its data is.
+        # Sentinel would also promote a replica that is still synchronizing, however old its data is. One online
+        # replica is enough only if all have the same replica-priority: Sentinel then selects the highest offset.
         timeout 2 redis-cli -p 6379 INFO replication | grep -q state=online || { sleep 1 && continue; }
         # A ping or a write after the promotion would put the other replica ahead of the new master, and cause a full
         # synchronization. From 1000000 plus the original period, `switchmaster repair` can restore the original.

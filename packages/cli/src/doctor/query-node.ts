@@ -1,6 +1,7 @@
 import { type Reply, ReplyError } from '@switchmaster/core';
 import type { Member } from '../deployment.ts';
-import { clientRows, parseFields, parseInfo, type Row, toAddress, toRow, toStrings } from '../replies.ts';
+import { parseReplicaRows } from '../replica-rows.ts';
+import { clientRows, parseInfo, type Row, toAddress, toRow, toStrings } from '../replies.ts';
 import { certificateOf, QueryRunner } from './query-runner.ts';
 import { missingPermissionsAtNode, sentinelUsers } from './missing-permissions.ts';
 import type { NodeSnapshot } from './snapshot.ts';
@@ -57,7 +58,7 @@ export async function queryNode(member: Member): Promise<NodeSnapshot> {
     info: fields,
     config,
     ...roleOf(role ?? null, fields),
-    replicas: [...fields].filter(([key]) => /^slave\d+$/.test(key)).map(([, value]) => parseFields(value)),
+    replicas: parseReplicaRows(fields),
     hasMasterAuth: hasPassword(masterAuth ?? null),
     allowsAnonymous: allowsAnonymous(defaultUser ?? null),
     missingPermissions,

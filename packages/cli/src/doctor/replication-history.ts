@@ -1,5 +1,6 @@
 import { formatAddress, sameAddress } from '@switchmaster/core';
 import { countKeys, lossOnResync } from '@switchmaster/core/internal';
+import { isOnline } from '../replica-rows.ts';
 import { toNumber } from '../replies.ts';
 import { count } from './format.ts';
 import { masterOf, type NodeSnapshot, type Snapshot } from './snapshot.ts';
@@ -28,7 +29,7 @@ function restartedWithMoreKeys({ info }: NodeSnapshot, { info: master }: NodeSna
 
 /** Whether the master may have restarted with old data, and no replica has copied that data yet. */
 export function isMasterOutdated(snapshot: Snapshot): boolean {
-  const hasReplica = masterOf(snapshot)?.replicas.some((row) => row.get('state') === 'online');
+  const hasReplica = masterOf(snapshot)?.replicas.some(isOnline);
   return !hasReplica && replicasAheadOfMaster(snapshot).length > 0;
 }
 

@@ -1,5 +1,6 @@
 import { addressKey, formatAddress, sameAddress, type NodeAddress } from '@switchmaster/core';
 import { type MonitoredMaster, parseMonitoredMaster } from '@switchmaster/core/internal';
+import { isOnline, isResponsive } from '../replica-rows.ts';
 import { type Row, toNumber } from '../replies.ts';
 
 /** Why a server could not be queried. */
@@ -182,9 +183,7 @@ export function countUnlistedReplicas({
 /** Whether the master lists an online replica at this address. The address may still be unreachable for others. */
 export function isConnected(snapshot: Snapshot, { address }: NodeSnapshot): boolean {
   const rows = masterOf(snapshot)?.replicas ?? [];
-  return rows.some(
-    (row) => isRowOf(row, address) && row.get('state') === 'online' && Number(row.get('lag')) < 3,
-  );
+  return rows.some((row) => isRowOf(row, address) && isOnline(row) && isResponsive(row));
 }
 
 /** Whether a node is unreachable both from here and for the sentinels. */

@@ -70,13 +70,29 @@ it.each<[string, Row[], 'wait' | 'start']>([
   ['the listed one has the link', [replicaRow('10.0.0.2')], 'wait'],
   ['the listed one is down', [replicaRow('10.0.0.3', { flags: 'slave,s_down' })], 'start'],
 ])('one of two replicas is connected, and %s', (_, replicas, action) => {
-  const info = new Map([['slave0', 'ip=10.0.0.2,port=6379,state=online']]);
+  const info = new Map([['slave0', 'ip=10.0.0.2,port=6379,state=online,offset=9,lag=0']]);
   const sentinel = aSentinel(1, { master: masterRow({ 'num-slaves': 2 }), replicas });
   expect(findObstacleAtMaster(info, [sentinel])?.action ?? 'start').toBe(action);
 });
 
 it('expects no number of links without SENTINEL MASTER, because a listed replica may be chained', () => {
-  const info = new Map([['slave0', 'ip=10.0.0.3,port=6379,state=online']]);
+  const info = new Map([['slave0', 'ip=10.0.0.3,port=6379,state=online,offset=9,lag=0']]);
   const chained = replica({ 'master-host': '10.0.0.3', 'master-port': 6379, 'slave-priority': 0 });
   expect(findObstacleAtMaster(info, [aSentinel(1, { master: row({}), ...chained })])).toBeUndefined();
+});
+
+it.each([
+  ['a synchronized replica', 2, 'start', 'port=6379,state=online,offset=9,lag=1'],
+  ['a loading replica', 2, 'wait', 'port=6379,state=online,offset=0,lag=0'],
+  ['a dead connection', 2, 'wait', 'port=6379,state=online,offset=9,lag=8'],
+  ['a backup tool', 2, 'wait', 'port=0,state=online,offset=0,lag=0'],
+  ['a backup tool', 1, 'start', 'port=0,state=online,offset=0,lag=0'],
+])("the master's second row is %s, with %i unlisted: %s", (_, count, action, fields) => {
+  const info = row({
+    slave0: 'ip=10.0.0.2,port=6379,state=online,offset=9,lag=0',
+    slave1: `ip=10.0.0.3,${fields}`,
+    master_repl_offset: 9,
+  });
+  const sentinel = aSentinel(1, { master: masterRow({ 'num-slaves': count }), replicas: [] });
+  expect(findObstacleAtMaster(info, [sentinel])?.action ?? 'start').toBe(action);
 });

@@ -1,10 +1,9 @@
+import { isOnline, maxLagSeconds } from '../../replica-rows.ts';
 import { toNumber, type Row } from '../../replies.ts';
 import type { Rule } from '../rule.ts';
 import { masterOf } from '../snapshot.ts';
 import { bytes, duration, list } from '../format.ts';
 
-/** Replicas acknowledge their offset every second. */
-const maxLagSeconds = 3;
 const maxLagBytes = 10 * 1024 * 1024;
 
 export const replicaLag: Rule = {
@@ -32,7 +31,7 @@ export const replicaLag: Rule = {
 function describe(row: Row, masterOffset: number): { address: string; lag: string } | undefined {
   const seconds = toNumber(row.get('lag')) ?? 0;
   const missing = masterOffset - (toNumber(row.get('offset')) ?? masterOffset);
-  if (row.get('state') !== 'online' || (seconds < maxLagSeconds && missing < maxLagBytes)) return undefined;
+  if (!isOnline(row) || (seconds < maxLagSeconds && missing < maxLagBytes)) return undefined;
   const lag = [
     ...(missing > 0 ? [`${bytes(missing)} behind`] : []),
     ...(seconds >= maxLagSeconds ? [`unresponsive for ${duration(seconds * 1000)}`] : []),

@@ -1,4 +1,4 @@
-import { toNumber } from '../../replies.ts';
+import { isOnline, isSynchronized } from '../../replica-rows.ts';
 import type { Rule } from '../rule.ts';
 import { masterOf } from '../snapshot.ts';
 import { list } from '../format.ts';
@@ -8,10 +8,8 @@ export const unconfirmedReplica: Rule = {
   summary: 'Replicas that are online but have not acknowledged any data yet.',
   check(snapshot) {
     const master = masterOf(snapshot);
-    const masterOffset = toNumber(master?.info.get('master_repl_offset')) ?? 0;
-    const unconfirmed = (master?.replicas ?? []).filter(
-      (row) => row.get('state') === 'online' && row.get('offset') === '0' && masterOffset > 0,
-    );
+    const unconfirmed =
+      master?.replicas.filter((row) => isOnline(row) && !isSynchronized(row, master.info)) ?? [];
     if (unconfirmed.length === 0) return [];
     const addresses = unconfirmed.map((row) => `${row.get('ip')}:${row.get('port')}`);
     return [
