@@ -123,14 +123,27 @@ export function isWrongServer(error: Error | undefined): boolean {
   return error !== undefined && wrongServerErrors.has(error);
 }
 
+const silenceErrors = new WeakSet<Error>();
+
+/** Marks a timeout whose code is not `TIMED_OUT`. */
+export function markSilence(error: SwitchmasterError): SwitchmasterError {
+  silenceErrors.add(error);
+  return error;
+}
+
+/** Whether a server has neither replied in time, nor refused or closed the connection. */
+export function isSilence(error: Error | undefined): boolean {
+  return isSwitchmasterError(error) && (error.code === 'TIMED_OUT' || silenceErrors.has(error));
+}
+
 const transientErrors = new WeakSet<Error>();
 
-/** Marks the error of a server that may reply soon, because it is only slow or is loading its dataset. */
+/** Marks the error of a server that may be usable soon, such as one that is loading its dataset. */
 export function markTransient(error: SwitchmasterError): SwitchmasterError {
   transientErrors.add(error);
   return error;
 }
 
 export function isTransient(error: SwitchmasterError): boolean {
-  return error.code === 'TIMED_OUT' || transientErrors.has(error);
+  return isSilence(error) || transientErrors.has(error);
 }

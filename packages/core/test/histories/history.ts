@@ -263,6 +263,7 @@ export const inSync: History = [...chosen, [103, isMaster(A, 900)], [104, isRepl
 export const defaults: Settings = {
   switchOn: 'promotion',
   holdTimeoutMs: 2000,
+  stallTimeoutMs: 10_000,
   holdLeadMs: 10,
   onMinority: 'continue',
   discoveryTimeoutMs: 300,
@@ -277,7 +278,9 @@ export function runHistory(
   history: History,
   settings: Partial<Settings> = {},
 ): { actions: string[]; faults: number[]; end: Topology; lastMove: Move | undefined } {
-  let topology = emptyTopology({ ...defaults, ...settings }, 0);
+  // As in the options, an explicit timeout also limits the wait for a silent server.
+  const explicit = 'holdTimeoutMs' in settings && { stallTimeoutMs: settings.holdTimeoutMs ?? 0 };
+  let topology = emptyTopology({ ...defaults, ...explicit, ...settings }, 0);
   let lastMove: Move | undefined;
   const actions: string[] = [];
   const faults: number[] = [];

@@ -177,7 +177,8 @@ cases('hold, move and release', [
     history: [
       ...settled,
       [100, stage('s1', 'selected', B)],
-      [1000, reports('s2', C, 2)],
+      [200, isReplicaOf(B, A)],
+      [1000, reports('s2', C, 2), isReplicaOf(B, A)],
       [9000, reports('s2', C, 2)],
     ],
     actions: [start, '100 hold failover', '3000 release deadline'],
@@ -214,12 +215,12 @@ cases('hold, move and release', [
     history: [
       ...settled,
       [100, stage('s1', 'selected', B)],
-      [3000, stage('s1', 'selected', C)],
-      [9000, tick],
+      [11_000, stage('s1', 'selected', C)],
+      [30_000, tick],
     ],
     actions: [
-      ...[start, '100 hold failover', '2100 release deadline'],
-      ...['3000 hold failover', '5000 release deadline'],
+      ...[start, '100 hold failover', '10100 release deadline'],
+      ...['11000 hold failover', '21000 release deadline'],
     ],
   },
   {
@@ -229,13 +230,17 @@ cases('hold, move and release', [
   },
   {
     title: 'the timeout releases traffic once, for the rest of the failover',
-    history: [...settled, [100, stage('s1', 'selected', B)], [3000, stage('s1', 'waiting', B)]],
-    actions: [start, '100 hold failover', '2100 release deadline'],
+    history: [...settled, [100, stage('s1', 'selected', B)], [11_000, stage('s1', 'waiting', B)]],
+    actions: [start, '100 hold failover', '10100 release deadline'],
   },
   {
     title: 'a promotion after the timeout holds traffic again',
-    history: [...settled, [100, stage('s1', 'selected', B)], [3000, stage('s1', 'waiting', B), isMaster(B)]],
-    actions: [start, '100 hold failover', '2100 release deadline', '3000 hold failover'],
+    history: [
+      ...settled,
+      [100, stage('s1', 'selected', B)],
+      [11_000, stage('s1', 'waiting', B), isMaster(B)],
+    ],
+    actions: [start, '100 hold failover', '10100 release deadline', '11000 hold failover'],
   },
   {
     title: "a missed abort is detected from the leader's report",
@@ -306,7 +311,7 @@ cases('a candidate that another sentinel may demote again', [
   },
   {
     title: 'is held only until the timeout if it is demoted',
-    history: [...withFormerMasterB, [182, isReplicaOf(B, A)], [9000, tick]],
+    history: [...withFormerMasterB, [182, isReplicaOf(B, A)], [1000, isReplicaOf(B, A)], [9000, tick]],
     actions: [start, '100 hold failover', '2100 release deadline'],
   },
   {

@@ -25,6 +25,7 @@ const allReportB = threeSentinels.map((sentinel) => reports(sentinel, B, 2));
 const replaced: History = [
   ...settled,
   [100, stage('s1', 'selected', B)],
+  [200, isDown(B)],
   [1100, isDown(B)],
   [1200, ...allReportB],
 ];

@@ -41,18 +41,18 @@ function timedOutAt(
 const isHeld = ({ hold }: Topology): boolean => hold !== undefined;
 
 test.each<[stalls: [number, number][], at: number]>([
-  [[], 2100],
-  [[[100, 250]], 2100],
-  [[[100, 5100]], 7100],
-  [[[100, 2050]], 4050],
+  [[], 10_100],
+  [[[100, 250]], 10_100],
+  [[[100, 5100]], 15_100],
+  [[[100, 10_050]], 20_050],
   [
     [
       [100, 1100],
       [1200, 3200],
     ],
-    5100,
+    13_100,
   ],
-])('with the stalls %j, a hold of 2 s times out at %i ms', (stalls, at) => {
+])('with the stalls %j, a hold of 10 s times out at %i ms', (stalls, at) => {
   expect(timedOutAt([...settled, [100, stage('s1', 'selected', B)]], stalls, isHeld)).toBe(at);
 });
 

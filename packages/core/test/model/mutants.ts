@@ -106,6 +106,10 @@ class IgnoresUnfollow extends Followers {
   }
 }
 
+const ignoringSilence = withStep((before, observation, now) =>
+  step({ ...before, settings: { ...before.settings, stallTimeoutMs: 2000 } }, observation, now),
+);
+
 const hungCandidate = { cause: 'planned', target: 'candidate', fault: 'freeze', faultAtMs: 0, faultMs: 3800 };
 
 export const mutants: readonly Mutant[] = [
@@ -459,6 +463,20 @@ export const mutants: readonly Mutant[] = [
       const [after, changes] = step(before, observation, now);
       return [after.failover && !after.hold ? { ...after, promotableReplicas: 1 } : after, changes];
     }),
+  },
+  {
+    what: 'a silent candidate gets only 2 s',
+    breaks: 'no write is lost',
+    kind: 'interrupted',
+    fixed: { ...hungCandidate, faultMs: 3000, startMs: -400 },
+    subject: ignoringSilence,
+  },
+  {
+    what: 'a silent leader gets only 2 s',
+    breaks: 'no write is lost',
+    kind: 'interrupted',
+    fixed: { ...hungCandidate, target: 'leader', isAtSave: true, faultMs: 3000, startMs: -400 },
+    subject: ignoringSilence,
   },
   {
     what: 'a move forgets the last command in flight',

@@ -37,6 +37,7 @@ const reports = (name: string, master: NodeAddress | undefined): [string, Sentin
 const settings = {
   switchOn: 'promotion',
   holdTimeoutMs: 2000,
+  stallTimeoutMs: 10_000,
   holdLeadMs: 10,
   onMinority: 'continue',
   discoveryTimeoutMs: 300,

@@ -12,6 +12,7 @@ const C = { host: 'r3', port: 6379 };
 const settings = {
   switchOn: 'promotion',
   holdTimeoutMs: 2000,
+  stallTimeoutMs: 10_000,
   holdLeadMs: 10,
   onMinority: 'continue',
   discoveryTimeoutMs: 300,

@@ -137,8 +137,11 @@ export async function runFuzzHistory(
   const trace = withTrace ? new Trace(clock) : undefined;
   const checker = new InvariantChecker(trace);
   const followers = new subject.Followers((error) => checker.threw(error));
+  const { holdTimeoutMs = 0 } = history.settings;
+  // 2000 stands for the default options.
+  const stallTimeoutMs = holdTimeoutMs === 2000 ? 10_000 : holdTimeoutMs;
   let topology = emptyTopology(
-    { discoveryTimeoutMs: 300, minorityAfterMs: 1500, holdLeadMs: 10, ...history.settings },
+    { discoveryTimeoutMs: 300, minorityAfterMs: 1500, holdLeadMs: 10, stallTimeoutMs, ...history.settings },
     clock.now,
   );
   const observe = (observation: Observation): void => {

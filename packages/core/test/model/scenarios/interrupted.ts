@@ -19,6 +19,8 @@ export interface InterruptedHistory extends BaseHistory {
   readonly fault: (typeof faults)[number];
   /** When the fault begins, relative to the selection of the candidate. */
   readonly faultAtMs: number;
+  /** `faultAtMs` counts from the moment at which the leader saves the promotion instead. */
+  readonly isAtSave?: true;
   readonly faultMs: number;
   /** When the application starts, relative to the cause. */
   readonly startMs: number;
@@ -57,6 +59,7 @@ export function* interruptedScript(simulation: Simulation, history: InterruptedH
   const { clock } = world;
   let failovers = 0;
   let faultsEndAt = causeAtMs + (history.cause === 'planned' ? 0 : history.outageMs + world.timings.pingMs);
+  if (history.isAtSave) faultsEndAt += 2 * world.timings.eagerInfoMs;
   const chosen = (failover: Roles): void => {
     if (++failovers > 1) return;
     const { target } = history;
@@ -67,7 +70,7 @@ export function* interruptedScript(simulation: Simulation, history: InterruptedH
     clock.after(history.faultAtMs, () => interrupt(failover, target, history));
     faultsEndAt = Math.max(faultsEndAt, clock.now + history.faultAtMs + history.faultMs);
   };
-  world.observer = { chosen, promoted: () => {} };
+  world.observer = history.isAtSave ? { saved: chosen } : { chosen };
   const cause = (): void => {
     causeFailover(world, history);
     const roles = { leader: world.sentinel('s1'), master: 'A', candidate: 'B' };

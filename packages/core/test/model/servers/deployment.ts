@@ -76,7 +76,8 @@ export class Deployment {
   /** The tags that have reached a replica. */
   readonly replicated: Set<string> = new Set<string>();
   socketCount = 0;
-  observer: Record<'chosen' | 'promoted', (failover: Failover) => void> | undefined;
+  /** `saved`: the leader has seen the promotion, and writes its configuration to disk. */
+  observer: Partial<Record<'chosen' | 'promoted' | 'saved', (failover: Failover) => void>> | undefined;
   onPublish: ((channel: string) => void) | undefined;
   /** Called when the node that was promoted last becomes a replica. */
   onDemotion: ((master: string) => void) | undefined;

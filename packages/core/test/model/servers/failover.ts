@@ -72,6 +72,7 @@ export class Failover {
     this.leader.save();
     this.leader.announce('+promoted-slave', this.candidate);
     this.leader.forceHello();
+    this.leader.world.observer?.saved?.(this);
   }
 
   #awaitElection(): void {
@@ -104,7 +105,7 @@ export class Failover {
     this.selectedAt = this.leader.now;
     this.leader.announce('+selected-slave', this.candidate);
     this.leader.announce('+failover-state-send-slaveof-noone', this.candidate);
-    world.observer?.chosen(this);
+    world.observer?.chosen?.(this);
   }
 
   #promote(): void {

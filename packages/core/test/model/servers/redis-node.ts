@@ -248,7 +248,7 @@ export class RedisNode extends Server {
     const link = this.#link;
     const lagMs = link?.acknowledged && link.master.name === failover?.master ? link.slowestMs : Infinity;
     const promotion = { node: this, at: this.now, failover, lagMs, hadReplica: this.links.size > 0 };
-    if (failover) this.world.observer?.promoted(failover);
+    if (failover) this.world.observer?.promoted?.(failover);
     this.world.promotions.push(promotion);
     this.world.network.faults.end('demoted');
     this.lineage = [...this.lineage, promotion];
