@@ -1,4 +1,4 @@
-import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type NodeAddress, sameAddress } from '@switchmaster/core';
 import { hasFlag } from '../doctor/snapshot.ts';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
@@ -12,7 +12,7 @@ export async function findPromoted(context: SwitchoverContext): Promise<NodeAddr
   const queries = context.sentinels.map((sentinel) => promotedBy(sentinel, context));
   // On a slow network, the time limit could pass before any sentinel has answered.
   await Promise.any(queries).catch(() => {});
-  const timeout = once(AbortSignal.timeout(context.limits.promotionCheckMs), 'abort').then(() => undefined);
+  const timeout = sleep(context.limits.promotionCheckMs, undefined, { ref: false });
   const found = await Promise.all(
     queries.map((query) => Promise.race([query, timeout]).catch(() => undefined)),
   );

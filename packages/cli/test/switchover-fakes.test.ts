@@ -3,7 +3,7 @@ import { startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
 import { demote } from '../src/switchover/demotion.ts';
-import { abortFailover, requestFailover } from '../src/switchover/promotion.ts';
+import { abortFailover, awaitPromotion, requestFailover } from '../src/switchover/promotion.ts';
 import { assertNoRestart } from '../src/switchover/restart.ts';
 import { assertHasEveryWrite } from '../src/switchover/unplanned-promotion.ts';
 import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
@@ -155,4 +155,20 @@ it.each([
   fakes.candidate.reply('info', infoReply({ ...successor, ...change }));
   const refusal = expect.stringContaining('may lack writes') as unknown;
   expect(await assertHasEveryWrite(fakes.context).catch(String)).toEqual(isAllowed ? true : refusal);
+});
+
+describe('a failover that the leader has ended', () => {
+  it('has succeeded if the candidate was promoted since its last reply', async () => {
+    await using fakes = await startFakes();
+    fakes.leader.reply('sentinel master', () => {
+      fakes.candidate.role = 'master';
+      return '*2\r\n+flags\r\n+master\r\n';
+    });
+    expect(await awaitPromotion(fakes.context)).toContain('is now a master');
+  });
+
+  it('has failed if the candidate is still a replica', async () => {
+    await using fakes = await startFakes();
+    await expect(awaitPromotion(fakes.context)).rejects.toThrow('is not a master');
+  });
 });
