@@ -35,7 +35,7 @@ export function reportOf(
 
 /** The plan as `--dry-run --json` prints it, with the released keys. */
 export function planJson({ downAfterOverride, withoutConfigFile, ...rest }: Plan): object {
-  return { ...rest, patience: downAfterOverride, forgetful: withoutConfigFile };
+  return { ...rest, masterAlias: undefined, patience: downAfterOverride, forgetful: withoutConfigFile };
 }
 
 /** Describes the plan, for the confirmation prompt. */

@@ -14,7 +14,7 @@ export const renamedCommands: Rule = {
         severity: 'problem',
         what: `${list(names)} ${plural(names, 'is an unknown command', 'are unknown commands')} at ${list(addressesOf(changed))}.`,
         why: 'Sentinels send these commands in every failover. Unless the sentinels know the new names, every failover fails.',
-        todo: `If every sentinel.conf has a matching "sentinel rename-command", skip this rule with --ignore. Otherwise replace rename-command on the nodes with ACL users, or run SENTINEL SET <master name> rename-command ${names[0]} <new name> on every sentinel.`,
+        todo: `If every sentinel.conf has a matching "sentinel rename-command", use "doctor --ignore renamed-commands" or "switchover --force". Otherwise replace rename-command on the nodes with ACL users, or run SENTINEL SET <master name> rename-command ${names[0]} <new name> on every sentinel.`,
         about: addressesOf(changed),
       },
     ];
