@@ -1,0 +1,72 @@
+import { readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
+import { expect, test } from 'vitest';
+import { cli, type CliResult, flagsOf, Load } from './switchover-support.ts';
+
+const manual = await readFile(new URL('../../../docs/switchover.md', import.meta.url), 'utf8');
+const steps =
+  manual.split('\n## ').find((section) => section.startsWith('Restart or upgrade all hosts')) ?? '';
+const [check = [], switchover = []] = [...steps.matchAll(/`switchmaster ([^`]+)`/g)].map(([, line = '']) =>
+  line.split(' '),
+);
+
+function runCheck(cluster: Cluster): Promise<CliResult> {
+  return cli([...check, ...flagsOf(cluster)]);
+}
+
+async function awaitCheck(cluster: Cluster): Promise<void> {
+  await eventually(async () => expect(await runCheck(cluster)).toMatchObject({ exitCode: 0 }), {
+    timeoutMs: 60_000,
+  });
+}
+
+/** Restarts a node without its data, together with the sentinel of its host. */
+async function restartHost(cluster: Cluster, node: ClusterNode): Promise<void> {
+  const sentinel = cluster.nodes.indexOf(node);
+  const [, folder = ''] = (await node.command('CONFIG', 'GET', 'dir')) as string[];
+  const [, file = ''] = (await node.command('CONFIG', 'GET', 'dbfilename')) as string[];
+  await cluster.kill(node);
+  await cluster.stopSentinel(sentinel);
+  await rm(join(folder, file), { force: true });
+  expect(await runCheck(cluster)).toMatchObject({ exitCode: 1 });
+  await cluster.startSentinel(sentinel);
+  expect(await runCheck(cluster)).toMatchObject({ exitCode: 1 });
+  await cluster.restart(node);
+}
+
+test.each([1, 2])(
+  'the steps for restarting all hosts lose nothing with %i replica(s)',
+  { timeout: 240_000 },
+  async (replicas) => {
+    await using cluster = await startCluster({
+      replicas,
+      downAfterMs: 5000,
+      failoverTimeoutMs: 60_000,
+      // The delay keeps a restarted node empty for long enough that a premature step would find it so.
+      nodeConfig: { 'repl-diskless-sync': 'yes', 'repl-diskless-sync-delay': '2' },
+    });
+    const former = await cluster.master();
+    using load = await Load.start(cluster, 'switchmaster-ioredis', { perSecond: 100 });
+
+    await awaitCheck(cluster);
+    for (const replica of await cluster.replicas()) {
+      await restartHost(cluster, replica);
+      await awaitCheck(cluster);
+    }
+    const { exitCode, stdout } = await cli([...switchover, '--yes', ...flagsOf(cluster)]);
+    expect(stdout).toContain('✓ verify');
+    expect(exitCode).toBe(0);
+    await awaitCheck(cluster);
+    await restartHost(cluster, former);
+    await awaitCheck(cluster);
+
+    await load.writer.more(50);
+    const master = await cluster.master();
+    expect(master.port).not.toBe(former.port);
+    expect(await load.finish(master)).toMatchObject({ lost: 0 });
+    const keys = await master.command('DBSIZE');
+    for (const node of cluster.nodes)
+      await eventually(async () => expect(await node.command('DBSIZE')).toBe(keys));
+  },
+);
