@@ -48,7 +48,7 @@ export interface MemoryOptions {
    */
   readonly ttlMs?: number | undefined;
   /**
-   * How much longer a value is served while Redis is unavailable, in milliseconds. The entry's own TTL still applies.
+   * How much longer a value is served if its read fails in an outage, in milliseconds. The entry's own TTL still applies.
    * Default: 60000.
    */
   readonly staleIfErrorMs?: number | undefined;

@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events';
 import type { Follower, Resolver } from '@switchmaster/core';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Journal } from './journal/journal.ts';
+import type { StoreOptions } from './options.ts';
 import { SwitchmasterStore } from './store.ts';
 
 /** Two servers behind one client. The test decides when the replies arrive and when the store learns of the failover. */
@@ -15,7 +16,7 @@ class Deployment {
   #follower: Follower | undefined;
   readonly #events = new EventEmitter();
 
-  constructor() {
+  constructor(options: StoreOptions = {}) {
     const resolver = {
       [Symbol.for('switchmaster.resolver')]: true,
       topology: {},
@@ -37,7 +38,7 @@ class Deployment {
       on() {},
     };
     const timeouts = { readTimeoutMs: 20_000, writeTimeoutMs: 20_000, clearTimeoutMs: 20_000 };
-    this.store = new SwitchmasterStore({ client, resolver, ...timeouts });
+    this.store = new SwitchmasterStore({ client, resolver, ...timeouts, ...options });
     onTestFinished(() => this.store.disconnect());
   }
 
@@ -171,4 +172,22 @@ test.each([
   await deployment.store.delete('a');
   deployment.restart(bytes);
   expect([await deployment.store.get('a'), deployment.promoted.get('cache::a')]).toEqual([value, value]);
+});
+
+test.each([
+  ['another process has deleted', false],
+  ['is in the journal', true],
+])('a planned failover serves no expired copy of a key that %s', async (_, isInvalid) => {
+  const deployment = new Deployment({ memory: { ttlMs: 1000 } });
+  const { store } = deployment;
+  expect(await store.get('a')).toBe('old value');
+  deployment.promoted.clear();
+  using now = vi.spyOn(performance, 'now');
+  now.mockReturnValue(performance.now() + 2000);
+  using journal = vi.spyOn(Journal.prototype, 'isInvalid');
+  journal.mockReturnValue(isInvalid);
+  const failover = deployment.failover(true);
+  const reads = await Promise.all([store.get('a'), store.getMany(['a']), store.has('a')]);
+  await failover;
+  expect(reads).toEqual([undefined, [undefined], false]);
 });

@@ -139,6 +139,11 @@ export class ProtectedConnection {
     return this.#phase === 'ended';
   }
 
+  /** Whether a command with this timeout would fail at once. */
+  isBypassed(timeoutMs: number): boolean {
+    return !this.isAvailable && this.queue.hasNoReplyFor(timeoutMs);
+  }
+
   /** Resolves with the reply or a {@link Failure}. Never rejects. */
   request(command: readonly string[], timeoutMs: number): Promise<unknown> {
     return this.requestFor(command, timeoutMs, (reply) => reply);
@@ -155,7 +160,7 @@ export class ProtectedConnection {
       pending.end();
       return use(reply);
     };
-    if (this.#isBypassed(timeoutMs)) return Promise.resolve(this.#bypass(command)).then(finish);
+    if (this.isBypassed(timeoutMs)) return Promise.resolve(this.#bypass(command)).then(finish);
     // Not `async`: a suspended function uses more memory, and 100,000 requests can be pending at once.
     return this.queue.request(command, timeoutMs).then(
       (reply) => {
@@ -172,7 +177,7 @@ export class ProtectedConnection {
 
   /** Pipelines the commands and returns one result for each, as {@link request} does. */
   async requestAll(commands: readonly (readonly string[])[], timeoutMs: number): Promise<readonly unknown[]> {
-    if (this.#isBypassed(timeoutMs)) return commands.map((command) => this.#bypass(command));
+    if (this.isBypassed(timeoutMs)) return commands.map((command) => this.#bypass(command));
     const pending = this.#pending.begin();
     try {
       const replies = await this.queue.requestAll(commands, timeoutMs);
@@ -266,10 +271,6 @@ export class ProtectedConnection {
     await this.#recovery;
     await this.waitForFailover();
     if (this.#isWritable && (await this.#replayer.replay()) === 'done') await this.#replayer.clearRanges();
-  }
-
-  #isBypassed(timeoutMs: number): boolean {
-    return !this.isAvailable && this.queue.hasNoReplyFor(timeoutMs);
   }
 
   #bypass([name = '']: readonly string[]): Failure {

@@ -76,3 +76,17 @@ test('a value whose expiry cannot be read is a miss', async () => {
   client.refused = ['PTTL'];
   expect(await store.get('key')).toBeUndefined();
 });
+
+test('during an outage, memory serves the expired copy of a failed write', async () => {
+  allowWarning(/The cache is unavailable/);
+  const [store, client] = await createScriptedStore({
+    memory: { ttlMs: 1 },
+    breaker: { failures: 1 },
+    readTimeoutMs: 20,
+  });
+  client.refused = ['SET', 'GET', 'UNLINK'];
+  expect(await store.set('key', 'new')).toBe(false);
+  // The copy expires while this read waits for its timeout.
+  await store.get('other');
+  expect([await store.get('key'), store.stats.stale]).toEqual(['new', 1]);
+});
