@@ -251,6 +251,14 @@ describe('plain Keyv', () => {
   });
 });
 
+it('stores the expiry time of a TTL that is a numeric string, which `refreshThreshold` needs', async () => {
+  const ttl = '600000' as unknown as number;
+  const keyv = createStore({ resolver, ...longTimeouts });
+  onTestFinished(() => keyv.disconnect());
+  await Promise.all([keyv.set('a', 1, ttl), keyv.setMany([{ key: 'b', value: 2, ttl }])]);
+  for (const key of ['a', 'b']) expect((await keyv.getRaw(key))?.expires).toBeGreaterThan(Date.now());
+});
+
 describe('with `memory`, a TTL that is a numeric string', () => {
   const ttl = '200' as unknown as number;
   const options = () => ({ resolver, ...longTimeouts, memory: { ttlMs: 600_000 } });
