@@ -21,7 +21,7 @@ async function deleteTwoKeys() {
   const detector = new LossDetector({ ...options, queue: queue as unknown as RequestQueue });
   for (const [key, offset] of Object.entries({ a: 100, b: 200 })) {
     queue.request.mockResolvedValue(oldMaster(offset));
-    journal.deleted([key], clock.now());
+    journal.deleted([key], clock.now(), journal.mark);
     await vi.advanceTimersByTimeAsync(100);
   }
   const repeatedOn = async (info: string): Promise<string[]> => {
@@ -83,7 +83,7 @@ test.each<[string, (queue: { generation: number }) => Promise<string>]>([
 test('a poll without a position proves no delete', async () => {
   const { detector, journal, queue, repeatedOn } = await deleteTwoKeys();
   queue.request.mockRejectedValue(new Error('ERR refused'));
-  journal.deleted(['c'], clock.now());
+  journal.deleted(['c'], clock.now(), journal.mark);
   await vi.advanceTimersByTimeAsync(100);
   detector.masterMayHaveChanged('disconnect');
   expect(await repeatedOn(promotedAt(200))).toEqual(['c']);
@@ -100,7 +100,7 @@ test('the time without a writable master does not count towards `windowMs`', asy
 test('a position does not prove a delete that succeeded after it was requested', async () => {
   const { detector, journal, queue, repeatedOn } = await deleteTwoKeys();
   queue.request.mockImplementationOnce(async () => {
-    journal.deleted(['c'], clock.now());
+    journal.deleted(['c'], clock.now(), journal.mark);
     return oldMaster(200);
   });
   await vi.advanceTimersByTimeAsync(100);

@@ -22,12 +22,12 @@ function createReplayer(
 
 it('a replay reads the journal once, and ends although further writes fail during each round trip', async () => {
   const journal = new Journal({ maxKeys: 10_000, windowMs: 1000 });
-  for (let id = 0; id < 1200; id++) journal.invalidate(`n::${id}`, 'n::');
+  for (let id = 0; id < 1200; id++) journal.invalidate(`n::${id}`, 'n::', journal.mark);
   const take = vi.spyOn(journal, 'take');
   let requests = 0;
   const request = async (): Promise<number> => {
     await Promise.resolve();
-    if (++requests < 100) journal.invalidate(`n::later:${requests}`, 'n::');
+    if (++requests < 100) journal.invalidate(`n::later:${requests}`, 'n::', journal.mark);
     return 0;
   };
   const replayer = createReplayer(journal, request);
@@ -47,7 +47,7 @@ it('a recovery with an empty journal fails on a replica, whose values may be sta
 
 it('reports a stale key that the user may not delete', async () => {
   const journal = new Journal({ maxKeys: 10, windowMs: 1000 });
-  journal.invalidate('n::a', 'n::');
+  journal.invalidate('n::a', 'n::', journal.mark);
   const onRejected = vi.fn<(error: Error) => void>();
   await createReplayer(journal, () => Promise.reject(new Error('NOPERM no access')), onRejected).replay();
   expect(onRejected.mock.calls).toMatchObject([[{ code: 'AUTH_REFUSED' }]]);
@@ -58,7 +58,7 @@ it.each([
   ['after', 3, 'n::a'],
 ])('if a pending write started %s the failed delete (at %i), a recovery deletes %s', async (_, mark, key) => {
   const journal = new Journal({ maxKeys: 10, windowMs: 1000 });
-  journal.deleted(['n::a'], 0);
+  journal.deleted(['n::a'], 0, journal.mark);
   journal.beginWrites([{ name: 'n::a' }], mark);
   journal.invalidate('n::a', 'n::', 2);
   journal.requeueRecentDeletes(0, 0);
