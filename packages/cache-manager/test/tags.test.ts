@@ -1,6 +1,7 @@
 import { CacheTags } from '@cacheable/utils';
+import { SwitchmasterError } from '@switchmaster/core';
 import { Redis } from 'ioredis';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createStore, type StoreOptions, type SwitchmasterStore } from '../src/index.ts';
 import { autoDisconnect, SingleMaster } from './single-master.ts';
 
@@ -32,6 +33,18 @@ describe.each<[string, () => StoreOptions, string[]]>([
       expect(await store.get(counter)).toBe(4);
       expect(await master.node.command('PTTL', ...(await master.keys('*:tag:*')))).toBeGreaterThan(0);
     }));
+});
+
+it('a resent write does not lower a counter that another process has raised meanwhile', async () => {
+  const client = autoDisconnect(new Redis(master.url));
+  const store = autoDisconnect(createStore(master.options({ client })));
+  const other = autoDisconnect(createStore(master.options()));
+  await store.set(counter, 1);
+  vi.spyOn(client, 'call').mockImplementationOnce(async () => {
+    await other.set(counter, 10);
+    throw new SwitchmasterError('IN_DOUBT', 'No replica has confirmed the write');
+  });
+  expect([await store.set(counter, 2), await store.get(counter)]).toEqual([true, 11]);
 });
 
 it('without EVAL, setMany() raises a counter of two digits among other entries', async () => {
