@@ -18,6 +18,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
+          # The model loads the last release, so it needs all commits and tags.
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       # A search counts up from its seed, so the seeds of two days must be far apart.
@@ -25,7 +26,7 @@ jobs:
         run: |
           day=$(($(date +%s) / 86400))
           echo "SEED=${day}0000" >>"$GITHUB_ENV"
-      - run: .ci/run --all --seed="$SEED" faults
+      - run: .ci/run --all --seed="$SEED" --against-release faults
       - name: How to replay a finding
         if: failure()
         run: |
@@ -33,5 +34,5 @@ jobs:
           Check out $GITHUB_SHA. To replay:
           - a finding of the model or the explorer, run the command that the log prints with it. For the step explorer-valkey, add --server valkey-9.
           - episode N of chaos: npx --yes pnpm@12 chaos --seed $SEED --first N --episodes 1
-          - the whole run: .ci/run --all --seed=$SEED faults
+          - the whole run: .ci/run --all --seed=$SEED --against-release faults
           EOF

@@ -24,6 +24,12 @@ export interface SearchResult {
   readonly failure: (Outcome & { readonly path: string; readonly history: unknown }) | undefined;
 }
 
+export interface Finding {
+  readonly kind: Kind;
+  readonly history: object;
+  readonly violation: Error;
+}
+
 export interface Search {
   readonly runs: number;
   readonly seed: number;
@@ -35,6 +41,8 @@ export interface Search {
   readonly only?: Invariant;
   /** Replaces these fields of each history. */
   readonly fixed?: object | undefined;
+  /** Receives each failing history. The search then continues, and has no `failure`. */
+  readonly onFinding?: ((finding: Finding) => void) | undefined;
 }
 
 interface Definition {
@@ -91,10 +99,14 @@ export const kinds: Readonly<Record<Kind, Definition>> = {
   ),
 };
 
+export function replay(kind: Kind, history: unknown, withTrace: boolean = false): Promise<Outcome> {
+  return kinds[kind].run(history, { subject: realSubject, withTrace });
+}
+
 /** Runs random histories until an invariant is violated. */
 export async function search(
   kind: Kind,
-  { runs, seed, path, subject = realSubject, shrink = true, only, fixed }: Search,
+  { runs, seed, path, subject = realSubject, shrink = true, only, fixed, onFinding }: Search,
 ): Promise<SearchResult> {
   const { histories: arbitrary, run } = kinds[kind];
   const counts: Record<string, number> = {};
@@ -103,7 +115,8 @@ export async function search(
     async (history) => {
       const { violation, remarks = [] } = await run(history, { subject, withTrace: false });
       for (const remark of remarks) counts[remark] = (counts[remark] ?? 0) + 1;
-      return !violation?.message.startsWith(only ?? '');
+      if (violation) onFinding?.({ kind, history, violation });
+      return onFinding !== undefined || !violation?.message.startsWith(only ?? '');
     },
   );
   const extent =

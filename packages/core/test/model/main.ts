@@ -2,8 +2,8 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import { realSubject } from './client/load-core.ts';
-import { kinds, search, type Kind, type SearchResult } from './kinds.ts';
+import { compareWithRelease, loadRelease } from './compare.ts';
+import { kinds, replay, search, type Finding, type Kind, type SearchResult } from './kinds.ts';
 import type { Outcome } from './simulation.ts';
 
 interface Options {
@@ -12,6 +12,7 @@ interface Options {
   readonly kind?: Kind;
   readonly path?: string;
   readonly history?: string;
+  readonly againstRelease: boolean;
   readonly part: boolean;
 }
 
@@ -21,14 +22,12 @@ const names = Object.keys(kinds) as Kind[];
 
 // `pnpm model -- --seed 1` passes the `--` on.
 const argv = process.argv.slice(2);
-const { runs, seed, path, history, ...choice } = createCommand()
+const { runs, seed, path, history, againstRelease, ...choice } = createCommand()
   .parse(argv[0] === '--' ? argv.slice(1) : argv, { from: 'user' })
   .opts<Options>();
 
-if (history !== undefined) {
-  const options = { subject: realSubject, withTrace: true };
-  print(await kinds[choice.kind ?? 'planned'].run(JSON.parse(history), options));
-} else if (choice.part || path !== undefined) await run(choice.kind ?? 'planned');
+if (history !== undefined) print(await replay(choice.kind ?? 'planned', JSON.parse(history), true));
+else if (choice.part || path !== undefined) await run(choice.kind ?? 'planned');
 else await runInParts();
 
 function print({ trace, violation }: Outcome, ...more: string[]): void {
@@ -39,8 +38,11 @@ function print({ trace, violation }: Outcome, ...more: string[]): void {
 }
 
 async function run(kind: Kind): Promise<void> {
-  const { failure, numRuns, counts } = await search(kind, { runs, seed, path });
+  const findings: Finding[] = [];
+  const onFinding = againstRelease ? (finding: Finding) => findings.push(finding) : undefined;
+  const { failure, numRuns, counts } = await search(kind, { runs, seed, path, onFinding });
   if (choice.part) process.send?.(counts);
+  if (findings.length > 0 && (await compareWithRelease(findings))) process.exitCode = 1;
   if (failure === undefined)
     return path === undefined ? undefined : print({ trace: [], violation: undefined });
   print(
@@ -52,6 +54,8 @@ async function run(kind: Kind): Promise<void> {
 
 /** Each part has its own process and seed, so a failure can be replayed without the other parts. */
 async function runInParts(): Promise<void> {
+  // Loading must also fail a search that has no finding.
+  if (againstRelease) process.stdout.write(`Findings are compared with ${(await loadRelease()).name}.\n`);
   const parts = (choice.kind ? [choice.kind] : names).flatMap((kind) => {
     const total = choice.kind ? runs : Math.round((runs * kinds[kind].share) / 100);
     return Array.from({ length: Math.ceil(total / runsPerPart) }, (_, i) => {
@@ -67,10 +71,11 @@ async function runInParts(): Promise<void> {
     for (let part = parts.shift(); part; part = parts.shift()) {
       const startedAt = performance.now();
       const options = ['--part', '--kind', part.kind, '--runs', `${part.runs}`, '--seed', `${part.seed}`];
+      if (againstRelease) options.push('--against-release');
       const child = fork(import.meta.filename, options).on('message', add);
       const [code] = (await once(child, 'close')) as [number | null];
       const seconds = ((performance.now() - startedAt) / 1000).toFixed(0);
-      const result = code === 0 ? 'no violations' : 'FAILED';
+      const result = code === 0 ? `no ${againstRelease ? 'regressions' : 'violations'}` : 'FAILED';
       process.stdout.write(
         `${part.kind}, seed ${part.seed}: ${part.runs} histories in ${seconds} s, ${result}\n`,
       );
@@ -92,6 +97,11 @@ function createCommand(): Command {
     .addOption(new Option('--kind <kind>', 'run only this kind').choices(names))
     .option('--path <path>', 'replay a failure and print its trace')
     .option('--history <json>', 'run this history and print its trace')
+    .addOption(
+      new Option('--against-release', 'list all findings, and fail only for regressions')
+        .default(false)
+        .conflicts(['path', 'history']),
+    )
     .addOption(new Option('--part', 'run as a worker process').default(false).hideHelp())
     .helpOption('-h, --help', 'show this help')
     .allowExcessArguments(false);
