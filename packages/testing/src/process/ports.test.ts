@@ -1,3 +1,4 @@
+import crypto from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { createServer } from 'node:net';
@@ -68,13 +69,13 @@ test('reclaims the reservations of a dead process', async () => {
     writeFileSync(join(folder, `port-${port}`), '99999999');
   });
   const taken = new Reservations();
-  const random = Math.random;
-  // Makes the random choice pick this port, regardless of rounding.
-  Math.random = () => (port - 20_000 + 0.5) / 12_000;
+  const randomInt = vi.spyOn(crypto, 'randomInt').mockImplementation(() => port);
+  syncBuiltinESMExports();
   try {
     expect(await taken.port('127.0.0.1')).toBe(port);
   } finally {
-    Math.random = random;
+    randomInt.mockRestore();
+    syncBuiltinESMExports();
     taken.release();
   }
 });

@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -24,7 +25,7 @@ export class Reservations {
   /** Reserves a port that is free on all of `hosts`. */
   async port(...hosts: readonly string[]): Promise<number> {
     for (let i = 0; i < tries; i++) {
-      const port = random(firstPort, lastPort);
+      const port = randomInt(firstPort, lastPort + 1);
       const name = `port-${port}`;
       if (documentedPorts.includes(port) || !this.#reserve(name)) continue;
       const free = await Promise.all(hosts.map((host) => isFree(host, port)));
@@ -37,7 +38,7 @@ export class Reservations {
   /** Reserves 254 loopback addresses and returns their common prefix, such as `127.31.7.` */
   network(): string {
     for (let i = 0; i < tries; i++) {
-      const name = `127.${random(1, 254)}.${random(0, 254)}.`;
+      const name = `127.${randomInt(1, 255)}.${randomInt(0, 255)}.`;
       if (this.#reserve(name)) return name;
     }
     throw new Error(`No free loopback network was found in ${tries} tries.`);
@@ -76,10 +77,6 @@ export class Reservations {
     rmSync(join(this.#folder, name), { force: true });
     this.#reserved.delete(name);
   }
-}
-
-function random(low: number, high: number): number {
-  return low + Math.floor(Math.random() * (high - low + 1));
 }
 
 function isStale(path: string): boolean {
