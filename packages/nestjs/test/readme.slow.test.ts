@@ -51,7 +51,7 @@ interface Cache {
 }
 
 interface Producer {
-  send(to: string): Promise<Job>;
+  send(to: string, jobId: string): Promise<Job>;
 }
 
 let cluster: Cluster;
@@ -204,14 +204,17 @@ test('clients of one connection share its data', async () => {
   expect(await running.app.get<Redis>(blocking, inAnyModule).blpop('queue', 1)).toEqual(['queue', 'a job']);
 });
 
-test('the queue processes a job', async () => {
+test('the queue processes a job, and ignores a retry', async () => {
   const { exports } = await run('BullModule', 'export { Letters, QueueModule };');
   const { Letters, QueueModule } = exports as { Letters: Type<Producer>; QueueModule: Type };
   await using running = await start([await moduleOf(rootModule), QueueModule], {
     providers: [{ provide: 'producer', useExisting: Letters }],
   });
-  const job = await running.app.get<Producer>('producer').send('Ada');
+  const job = await running.app.get<Producer>('producer').send('Ada', 'letter-1');
   await eventually(async () => expect(await job.getState()).toBe('completed'));
+  await running.app.get<Producer>('producer').send('Ada', 'letter-1');
+  const queue = running.app.get<Queue>(getQueueToken('letters'), inAnyModule);
+  expect(await queue.getJobCountByTypes('waiting', 'active', 'completed')).toBe(1);
 });
 
 test('after a crash, the producer times out, prints nothing, and adds its job later', async () => {
@@ -230,7 +233,7 @@ test('after a crash, the producer times out, prints nothing, and adds its job la
   const master = await own.master();
 
   await own.kill(master);
-  await expect(running.app.get(Letters).send('Ada')).rejects.toThrow(TimeoutError);
+  await expect(running.app.get(Letters).send('Ada', 'letter-1')).rejects.toThrow(TimeoutError);
   await failed;
   await own.restart(master);
 
