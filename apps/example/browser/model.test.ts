@@ -38,6 +38,19 @@ test('the verdict is final once the cluster has settled and all earlier writes a
   });
 });
 
+test('a final verdict changes only if more writes are lost', () => {
+  const model = [
+    report('begun'),
+    report('done'),
+    { type: 'topology', topology: topology(b, true) } as const,
+    samples(1, { acknowledged: 1000, lost: 1000 }),
+  ].reduce(applyMessage, createModel(snapshot()));
+  expect(model.verdict.state).toBe('final');
+  expect(applyMessage(model, samples(2, { acknowledged: 2000, lost: 1000 })).verdict).toBe(model.verdict);
+  const { verdict } = applyMessage(model, samples(2, { acknowledged: 2000, lost: 1940 }));
+  expect(describeVerdict(verdict).rows?.[0]?.[1]).toBe(1940);
+});
+
 test('an overloaded machine is reported instead of a healthy cluster, and beside a result', () => {
   const textOf = (model: Model): VerdictText => describeVerdict(model.verdict, overloadOf(model));
   const calm = createModel({ ...snapshot(), topology: { ...topology(a, true), configEpoch: 0 } });

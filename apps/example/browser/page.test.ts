@@ -135,6 +135,8 @@ test('the log does not change while paused, and catches up when resumed', async 
   await dashboard.press('stop-sentinel');
   await pause.filter({ hasText: 'new' }).waitFor();
   expect(await latest.innerText()).toBe(before);
+  await pause.hover();
+  expect(await accessibilityViolations(page)).toEqual([]);
   await pause.click();
   await latest.filter({ hasNotText: before }).waitFor();
   await dashboard.press('start-sentinel');

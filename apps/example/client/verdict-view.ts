@@ -14,12 +14,10 @@ export function verdictView(host: HTMLElement, steps: HTMLElement): { render(mod
 
   return {
     render(model) {
-      const overload = overloadOf(model);
       // A stall after the result is final does not affect that result.
-      if (
-        shown?.verdict !== model.verdict ||
-        (overload !== shownOverload && model.verdict.state !== 'final')
-      ) {
+      const staysFinal = shown?.verdict.state === 'final' && model.verdict.state === 'final';
+      const overload = staysFinal ? shownOverload : overloadOf(model);
+      if (shown?.verdict !== model.verdict || overload !== shownOverload) {
         shownOverload = overload;
         const { tone, headline, details, rows } = describeVerdict(model.verdict, overload);
         host.dataset['state'] = model.verdict.state;

@@ -13,7 +13,7 @@ import type {
  * - `idle`: no fault has been injected yet.
  * - `failing-over`: the cluster has not settled yet. The clients may already have moved.
  * - `checking`: the cluster has settled, and the acknowledged writes are being verified.
- * - `final`: all writes are verified, so the losses are known.
+ * - `final`: those writes are verified. Only a later loss changes the result.
  * - `refused`: the fault could not be injected.
  */
 export type Verdict =
@@ -55,7 +55,19 @@ export function updateVerdict(verdict: Verdict, input: VerdictInput, report?: Fa
   if (next.state === 'checking' && isVerified(next.ackedWhenSettled, input.lanes)) {
     return { state: 'final', fault: next.fault, to: next.to, lanes: enabledLanes(input.lanes) };
   }
-  return next;
+  return next.state === 'final' ? withLaterLosses(next, input.lanes) : next;
+}
+
+/** A client that stays on the old master still loses writes after the cluster has settled. */
+function withLaterLosses(
+  verdict: Extract<Verdict, { state: 'final' }>,
+  current: readonly LaneState[],
+): Verdict {
+  const lanes = verdict.lanes.map((shown) => {
+    const lane = current.find(({ name }) => name === shown.name);
+    return lane && lane.sinceFault.lost > shown.sinceFault.lost ? lane : shown;
+  });
+  return lanes.every((lane, i) => lane === verdict.lanes[i]) ? verdict : { ...verdict, lanes };
 }
 
 function applyReport(verdict: Verdict, { faults, topology }: VerdictInput, report: FaultReport): Verdict {
