@@ -33,6 +33,24 @@ test('removes the "not published yet" note once the packages are published', () 
   ]);
 });
 
+test.each([
+  'https://example.invalid/owner/name.git',
+  'git+https://example.invalid/owner/name.git',
+  'git+ssh://git@example.invalid/owner/name.git',
+  'git@example.invalid:owner/name.git',
+])('after the release, readers clone and install from the repository %s', (repositoryUrl) => {
+  const url = 'https://example.invalid/owner/name.git';
+  const release = { ...published, repositoryUrl };
+  const readme = withInstallLines(readDoc('README.md'), release);
+  expect(readme).toContain(`\ngit clone ${url} switchmaster && cd switchmaster\nnpx `);
+  expect(withInstallLines(readme, release)).toBe(readme);
+
+  const versions = withInstallLines(readDoc('docs/versions.md'), release);
+  expect(versions).toContain(`\nnpm install --allow-git=root switchmaster@git+${url} ioredis\n`);
+  // `check:install` must install this commit, not the remote one.
+  expect(withInstallLines(versions, unpublished)).toBe(readDoc('docs/versions.md'));
+});
+
 test.each(['guard', 'proxy'])(
   'the image of the %s installs from npm once the packages are published',
   (name) => {

@@ -1,6 +1,8 @@
 /** Matches a tarball path. `$SWITCHMASTER` is the path of the user's clone. */
 const tarball = /"\$SWITCHMASTER"\/tarballs\/switchmaster(?:-(\{[\w,-]+\}|[a-z-]+?))?-\d\S*\.tgz/;
 const command = /^npm install.*(?: @switchmaster\/| switchmaster$| "\$SWITCHMASTER"\/tarballs).*$/gm;
+const cloneLine = /^(?:git clone .*\n)?(?=npx .* demo .*\nnpx .* example )/m;
+const npmGitUrl = /(?<=^npm install .* switchmaster@git\+)\S+/m;
 const unpublishedNote = /<!-- unpublished -->[^]*?<!-- \/unpublished -->\n+/g;
 
 /** The parts of a Containerfile that differ before and after the first release. */
@@ -16,19 +18,32 @@ const containerParts: readonly (readonly [tarballs: string, registry: string])[]
 export interface Release {
   readonly published: boolean;
   readonly version: string;
+  /** `repository.url` of the root package.json. */
+  readonly repositoryUrl?: string | undefined;
 }
 
 /**
  * Rewrites the install commands of a page or a Containerfile to use tarballs before the first release, and the npm registry after it.
  */
-export function withInstallLines(page: string, { published, version }: Release): string {
+export function withInstallLines(page: string, { published, version, repositoryUrl }: Release): string {
   let text = published ? page.replaceAll(unpublishedNote, '') : page;
   for (const [tarballs, registry] of containerParts)
     text = published ? text.replace(tarballs, registry) : text.replace(registry, tarballs);
-  return text.replaceAll(command, (line) => {
+  return withRepository(text, published ? repositoryUrl : undefined).replaceAll(command, (line) => {
     const args = installedBy(line);
     return `npm install ${published ? args.join(' ') : fromTarballs(args, version)}`;
   });
+}
+
+/** Writes the README's `git clone` line, and the URL from which npm installs. Without a URL, the reader has a clone already. */
+function withRepository(page: string, gitUrl: string | undefined): string {
+  // A reader may have no SSH key.
+  const url = gitUrl
+    ?.replace(/^git\+/, '')
+    .replace(/^(?:ssh:\/\/git@|git:\/\/|git@)([^:/]+)[:/]/, 'https://$1/');
+  return page
+    .replace(cloneLine, url ? `git clone ${url} switchmaster && cd switchmaster\n` : '')
+    .replace(npmGitUrl, url ?? 'file://"$SWITCHMASTER"');
 }
 
 /** The arguments of an install command, with tarball paths replaced by package names. */

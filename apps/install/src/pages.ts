@@ -13,6 +13,9 @@ export function documentFiles(): string[] {
 }
 
 export function currentRelease(): Release {
-  const { published } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Release;
-  return { published, version };
+  const { published, repository } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+    published: boolean;
+    repository?: { url?: string };
+  };
+  return { published, version, repositoryUrl: repository?.url };
 }
