@@ -53,13 +53,15 @@ describe('--against-release', { timeout: 240_000 }, () => {
     writeFileSync(path, source.replace(from, to));
   }
 
-  const hold = 'follower.hold(call.reason)';
-  const holdTwice = (): void => edit('resolver/followers.ts', hold, `${hold}, ${hold}`);
+  /** Violates an invariant at the start of each `fuzz` history. */
+  function plantBug(): void {
+    edit('resolver/followers.ts', 'this.#followers.add(member);', "$& follower.release('timeout');");
+  }
 
   function search(): Promise<{ code: unknown; errors: string; summary: string }> {
     const file = join(copy, 'summary.md');
     writeFileSync(file, '');
-    const args = '--import=tsx packages/core/test/model/main.ts --against-release --kind fuzz --runs 12';
+    const args = '--import=tsx packages/core/test/model/main.ts --against-release --kind fuzz --runs 5';
     const options = { cwd: copy, env: { ...process.env, GITHUB_STEP_SUMMARY: file } };
     return new Promise((resolve) => {
       execFile(process.execPath, args.split(' '), options, (error, _, errors) =>
@@ -70,21 +72,22 @@ describe('--against-release', { timeout: 240_000 }, () => {
 
   test('fails for a bug that the release does not have', async () => {
     release('1.0.0');
-    holdTwice();
+    plantBug();
     const { code, summary } = await search();
     expect(summary).toMatch(/\*\*Regression\*\*: calls in order.*\n.* 300 fail on this commit and 0 on/);
+    expect(summary).toContain('2 more findings');
     expect(code).toBe(1);
   });
 
   test('continues after a finding that the last release has too, and lists each with its command', async () => {
     release('0.9.0');
-    holdTwice();
+    plantBug();
     release('1.0.0');
     const { code, summary } = await search();
     const listed = summary.match(
       /and 300 on `@switchmaster\/core@1.0.0`.\n.* model --kind fuzz --history '/g,
     );
-    expect(listed?.length).toBeGreaterThan(1);
+    expect(listed).toHaveLength(5);
     expect(code).toBe(0);
   });
 
