@@ -19,13 +19,13 @@ export function promotionWaitMs(topology: Topology): number {
   if (!failover || failover.promotedAt !== undefined) return holdTimeoutMs;
   // A hold that has expired does not begin again.
   if ((holdCauseOf(topology, failover)?.until ?? Infinity) <= topology.decidedAt) return holdTimeoutMs;
-  const isSilent = failover.leaderLost ? failover.isLeaderSilent : isCandidateSilent(topology, failover);
+  const isSilent = failover.leaderLost ? failover.wasLeaderSilent : isCandidateSilent(topology, failover);
   return isSilent ? stallTimeoutMs : holdTimeoutMs;
 }
 
 /** How long traffic waits for an announcement after the leader is lost. */
 export function announcementWaitMs({ settings }: Topology, claim: Failover | Provisional): number {
-  const isSilent = claim.leaderLost && claim.isLeaderSilent;
+  const isSilent = claim.leaderLost && claim.wasLeaderSilent;
   return Math.max(announcementTimeoutMs, isSilent ? settings.stallTimeoutMs : 0);
 }
 
