@@ -304,6 +304,8 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     [true, { ...undemoted, 'role-reported-time': '5000', 'info-refresh': '8000' }],
     [false, { ...undemoted, 'role-reported-time': '4999' }],
     [false, { ...undemoted, 'info-refresh': '7999' }],
+    [true, { ...undemoted, 'info-refresh': '1499' }],
+    [false, { ...undemoted, 'info-refresh': '1500' }],
     [false, { ...undemoted, 'role-reported': 'slave' }],
     [false, { ...undemoted, 'role-reported-time': 'x' }],
     [false, {}],

@@ -8,8 +8,8 @@ function allows(row: string, loss: object): boolean | undefined {
 
 test.each([
   ['a sentinel undoes a second failover after its announcement', {}, {}, true],
-  ['it does so before the announcement', {}, { sentAt: 60_890, at: 60_900 }, false],
-  ['the write overtakes its REPLICAOF', {}, { sentAt: 60_495, at: 60_505 }, true],
+  ['it does so before the announcement', {}, { at: 60_900 }, false],
+  ['the write overtakes its REPLICAOF', {}, { at: 60_505 }, false],
   ['the node was never replaced', { master: 'C' }, {}, false],
   ['the first failover was a minute earlier', { announcedAt: 0 }, {}, false],
   ['no sentinel has demoted this node', {}, { name: 'C' }, false],
@@ -18,7 +18,7 @@ test.each([
   const second = { master: 'B', candidate: 'A', startedAt: 60_000, announcedAt: 61_000 };
   const world = {
     failovers: [{ master: 'A', candidate: 'B', announcedAt: 50_000, ...first }, second],
-    conversions: [{ name: 'A', of: 'B', sentAt: 61_090, at: 61_100, ...conversion }],
+    conversions: [{ name: 'A', of: 'B', at: 61_100, ...conversion }],
   };
   const loss = {
     simulation: { world },

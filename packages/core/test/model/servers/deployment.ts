@@ -46,7 +46,6 @@ export interface TriggeredFault {
 interface Conversion {
   readonly name: string;
   readonly of: string;
-  readonly sentAt: number;
   readonly at: number;
 }
 
