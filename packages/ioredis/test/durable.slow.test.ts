@@ -1,7 +1,7 @@
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
-import type { ChainableCommander } from 'ioredis';
+import { Redis, type ChainableCommander } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createRedis } from '../src/index.ts';
+import { createRedis, sentinelConnection } from '../src/index.ts';
 import { resolverOf, track } from './support.ts';
 
 let cluster: Cluster;
@@ -150,4 +150,17 @@ it.each([
   [{ replicas: 1, replica: 1 }, 'unknown option `replica`'],
 ])('rejects the option %j', (durable, message) => {
   expect(() => createRedis(resolverOf(cluster), { durable })).toThrow(message);
+});
+
+const tooMany = { durable: { replicas: 2, timeoutMs: 50 }, lazyConnect: false };
+
+it.each<[string, () => Redis]>([
+  ['in sentinelConnection()', () => new Redis(sentinelConnection(resolverOf(cluster), tooMany))],
+  [
+    'beside sentinelConnection()',
+    () => new Redis({ ...sentinelConnection(resolverOf(cluster)), ...tooMany }),
+  ],
+  ['in duplicate()', () => track(createRedis(resolverOf(cluster), { durable: {} })).duplicate(tooMany)],
+])('applies `durable` %s', async (_, create) => {
+  await expect(track(create()).set('key', 'value')).rejects.toMatchObject({ code: 'IN_DOUBT' });
 });
