@@ -32,7 +32,7 @@ export class Guard {
       if (!this.#outageMonitor) this.#restore([observation.sentinel]);
     }
     const monitor = this.#outageMonitor;
-    if (monitor && (monitor.isOver || !master || !sameAddress(master, monitor.master))) {
+    if (monitor && (monitor.isClosed || !master || !sameAddress(master, monitor.master))) {
       if (monitor.checkedRunId) this.#checked = { master: monitor.master, runId: monitor.checkedRunId };
       this.#end();
       this.#restore(this.#context.sentinels().keys());

@@ -64,12 +64,12 @@ export class OutageMonitor {
     this.#poll();
   }
 
-  get isOver(): boolean {
+  get isClosed(): boolean {
     return this.#closing.signal.aborted;
   }
 
   close(reason?: GuardEvent['reason']): void {
-    if (this.isOver) return;
+    if (this.isClosed) return;
     this.#closing.abort();
     this.#cancel();
     if (this.#lastDecision) this.#emit({ action: 'end', reason });
@@ -149,7 +149,7 @@ export class OutageMonitor {
   }
 
   #observe(observation: OutageObservation): void {
-    if (this.isOver) return;
+    if (this.isClosed) return;
     const at = now();
     this.#outage = applyObservation(this.#outage, observation, at);
     const decide = this.#outage.isOver ? nextActionAfterRestart : nextAction;

@@ -14,7 +14,7 @@ export class Acknowledgements {
     this.#pollMaster = pollMaster;
   }
 
-  /** No reply that was read after this time has passed the reply check. */
+  /** When the latest acknowledged reply was read. */
   get through(): number {
     return this.#through;
   }

@@ -14,15 +14,25 @@ export function trackLastWrite(last: LastWrite | undefined, role: NodeRole): Las
   const runId = role.instance?.runId;
   const seen = { history, runId, changes, snapshot, writeCalls };
   const known = last?.seen.runId === runId ? last : undefined;
-  const isSameHistory = known?.seen.history.id === history.id;
-  if (role.kind === 'master')
-    return isSameHistory
-      ? advance(known, seen)
-      : { after: 0, through: history.offset, isObserved: false, isFinal: false, seen };
+  return role.kind === 'master' ? trackMaster(known, seen) : trackDemoted(known, seen, role.before);
+}
+
+/** At the first poll of a history, no write has been observed, so one can lie anywhere up to its offset. */
+function trackMaster(known: LastWrite | undefined, seen: LastWrite['seen']): LastWrite {
+  if (known?.seen.history.id === seen.history.id) return advance(known, seen);
+  return { after: 0, through: seen.history.offset, isObserved: false, isFinal: false, seen };
+}
+
+/** A demoted node accepts no more writes, so the result is final once it shows where its own history has ended. */
+function trackDemoted(
+  known: LastWrite | undefined,
+  seen: LastWrite['seen'],
+  before: NodeRole['before'],
+): LastWrite | undefined {
+  const { history, runId } = seen;
   if (known === undefined || known.isFinal || runId === undefined) return known;
-  if (isSameHistory) return { ...advance(known, seen), isFinal: true };
+  if (history.id === known.seen.history.id) return { ...advance(known, seen), isFinal: true };
   // After a partial resynchronization, the node's own history is its second one.
-  const { before } = role;
   return before?.id === known.seen.history.id
     ? { ...advance(known, { history: before, runId }), isFinal: true }
     : known;
