@@ -7,9 +7,20 @@ import { assertNoLeaks, Recorder, within } from './support.ts';
 
 assertNoLeaks();
 
+const subcommands = ['get-master-addr-by-name', 'myid', 'master', 'replicas', 'sentinels'];
+
+/** The user is named after the subcommand. Redis 6 cannot deny one, so the others are allowed instead. */
+function userWithout(denied: string): string {
+  const allowed = subcommands.filter((one) => one !== denied).map((one) => `+sentinel|${one}`);
+  return `user ${denied} on >secret allchannels +@all -sentinel ${allowed.join(' ')}`;
+}
+
 let cluster: Cluster;
 beforeAll(async () => {
-  const sentinelUsers = ['user app on >secret resetchannels &+switch-master +@all'];
+  const sentinelUsers = [
+    'user app on >secret resetchannels &+switch-master +@all',
+    ...subcommands.map(userWithout),
+  ];
   cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000, sentinelUsers });
 });
 afterAll(() => cluster.stop());
@@ -55,6 +66,17 @@ it('warns once per deployment, however many resolvers it has had', async () => {
     await using later = resolverOf(second);
     await untilStarted(later);
   }
+});
+
+// oxlint-disable-next-line vitest/expect-expect -- expectWarnings() asserts
+it.each([
+  ['master', [/can lose writes.*\+sentinel\|master/]],
+  ['replicas', [/can lose writes.*\+sentinel\|replicas/]],
+  ['sentinels', []],
+])('warns only if writes can be lost without +sentinel|%s', async (username, warnings) => {
+  expectWarnings(...warnings);
+  await using resolver = resolverOf(await newName(), { sentinel: { username, password: 'secret' } });
+  await untilStarted(resolver);
 });
 
 it('does not warn if any resolver has a listener, also one that starts later for another name', async () => {

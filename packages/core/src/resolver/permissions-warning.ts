@@ -9,16 +9,14 @@ import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
 /** An entry for each sentinel of each deployment that was reported, because resolvers can know different ones. */
 const reported = shared('denied-events', () => new Set<string>());
 
+const neededCommands = new Set([eventsCommand, 'SENTINEL MASTER', 'SENTINEL REPLICAS']);
+
 /**
- * Without the sentinels' events, a planned failover loses writes. This emits one process warning per deployment, unless
+ * Without these commands, a planned failover can lose writes. This emits one process warning per deployment, unless
  * a listener has received the `restricted` event.
  */
-export function warnIfEventsDenied(
-  event: RestrictedEvent,
-  topology: TopologySnapshot,
-  hasListener: boolean,
-): void {
-  if (event.command !== eventsCommand || event.right === undefined) return;
+export function warnIfDenied(event: RestrictedEvent, topology: TopologySnapshot, hasListener: boolean): void {
+  if (!neededCommands.has(event.command) || event.right === undefined) return;
   if (hasListener || hasSubscribers('switchmaster:restricted')) markReported(topology);
   // Another resolver that receives the same event may have a listener.
   else microtask(() => warnOnce(event, topology));
