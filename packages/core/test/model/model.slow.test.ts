@@ -67,7 +67,7 @@ describe('the model', { timeout: 240_000 }, () => {
 
   test.each([
     [['guarantees', 'rare-faults', 'how-it-works'], exceptions],
-    [['durable'], durableExceptions],
+    [['durable', 'rare-faults'], durableExceptions],
   ])('allows only the losses that %j name', (names, allowed) => {
     const pages = names.map((page) => new URL(`../../../../docs/${page}.md`, import.meta.url));
     const manual = pages.map((page) => readFileSync(page, 'utf8').replaceAll('\n', ' ')).join(' ');

@@ -91,7 +91,7 @@ function selectionOf({ world, history }: Simulation, { node, at }: Run): Promoti
   return { node, at: failover.selectedAt, failover, lagMs: Infinity, hadReplica: true };
 }
 
-/** The row "A sentinel or the new master fails during a failover" allows the writes of an early move that is undone. */
+/** The row "The leader and the candidate stay up" allows the writes of an early move that is undone. */
 function checkEarlyMove(losses: readonly Loss[]): void {
   const [{ simulation, write, run, undone }] = losses as [Loss];
   const { checker, history } = simulation;
