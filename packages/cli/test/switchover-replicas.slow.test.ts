@@ -39,7 +39,9 @@ test.each([false, true])(
     expect(downAfter[0] !== 5000).toBe(isPaused);
     await cluster.freeze(silent);
 
-    expect(await switchover(cluster, '--to', candidate.address)).toMatchObject({ exitCode: 0 });
+    const { exitCode, report } = await switchover(cluster, '--to', candidate.address);
+    expect(report.steps?.filter(({ outcome }) => outcome === 'failed')).toEqual([]);
+    expect(exitCode).toBe(0);
     expect(await healthy.command('ROLE')).toEqual(expect.arrayContaining([candidate.port, 'connected']));
     expect(await sentinelField(cluster, 'parallel-syncs')).toEqual([1]);
     expect(await sentinelField(cluster, 'down-after-milliseconds')).toEqual(downAfter);
