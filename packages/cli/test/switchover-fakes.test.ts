@@ -3,6 +3,7 @@ import { startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
 import { demote } from '../src/switchover/demotion.ts';
+import { restoreSettings } from '../src/switchover/overrides.ts';
 import { abortFailover, awaitPromotion, requestFailover } from '../src/switchover/promotion.ts';
 import { assertNoRestart } from '../src/switchover/restart.ts';
 import { assertHasEveryWrite } from '../src/switchover/unplanned-promotion.ts';
@@ -171,4 +172,18 @@ describe('a failover that the leader has ended', () => {
     await using fakes = await startFakes();
     await expect(awaitPromotion(fakes.context)).rejects.toThrow('is not a master');
   });
+});
+
+it('restores the priority of a replica whose clients the leader disconnects at that moment', async () => {
+  await using fakes = await startFakes();
+  const { servers, plan, limits } = fakes.context;
+  const preferences = [{ address: fakes.other, priority: 1_000_100, before: 100 }];
+  using context = new SwitchoverContext(servers, { ...plan, preferences }, limits);
+  let calls = 0;
+  fakes.other.reply('config set', () => {
+    if (++calls === 1) fakes.other.dropConnections();
+    return '+OK\r\n';
+  });
+  expect(await restoreSettings(context)).toBe('settings restored');
+  expect(calls).toBe(2);
 });

@@ -1,4 +1,4 @@
-import { formatAddress, ReplyError } from '@switchmaster/core';
+import { formatAddress, isSwitchmasterError, ReplyError } from '@switchmaster/core';
 import { withoutPeriod } from '../doctor/format.ts';
 import { isRowOf } from '../doctor/snapshot.ts';
 import { currentDownAfter, overrideDownAfter, queryMaster, setDownAfter } from '../pause/down-after.ts';
@@ -51,10 +51,9 @@ export async function restoreSettings(context: SwitchoverContext): Promise<strin
     );
   };
   for (const { connection, before } of priorityOverrides) {
-    await attempt(`replica-priority ${before} on ${connection.label}`, async () => {
-      await setPriority(connection, before);
-      if (progress.promotedAt !== undefined) await rewriteConfig(connection);
-    });
+    await attempt(`replica-priority ${before} on ${connection.label}`, () =>
+      restorePriority(connection, before, context),
+    );
   }
   if (downAfterOverride) {
     const { connection, downAfterMs } = downAfterOverride;
@@ -70,6 +69,22 @@ export async function restoreSettings(context: SwitchoverContext): Promise<strin
   const isUnchanged =
     priorityOverrides.length === 0 && !downAfterOverride && progress.replacedPingPeriod === undefined;
   return isUnchanged ? 'nothing to restore' : 'settings restored';
+}
+
+/** The leader disconnects a replica's clients when it reconfigures it, so a lost connection is retried once. */
+async function restorePriority(
+  replica: ReconnectingConnection,
+  priority: number,
+  { progress }: SwitchoverContext,
+): Promise<void> {
+  const restore = async (): Promise<void> => {
+    await setPriority(replica, priority);
+    if (progress.promotedAt !== undefined) await rewriteConfig(replica);
+  };
+  await restore().catch(async (error: unknown) => {
+    if (!isSwitchmasterError(error) || error.code !== 'MASTER_UNREACHABLE') throw error;
+    await restore();
+  });
 }
 
 /** The demotion saves the temporary period in the config file, so the file is rewritten too. */
