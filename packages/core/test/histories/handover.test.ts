@@ -101,5 +101,7 @@ test.each([
 ])('while the former master %s, connections wait, and the diagnosis names the fix', (_, observation) => {
   const { end } = runHistory([...handedOver, [500, observation]]);
   expect(dialTarget(end, 500)).toBeUndefined();
-  expect(diagnose('mymaster', end).message).toMatch(/handed over to 10\.0\.0\.2:6379 .*SENTINEL MONITOR/);
+  expect(diagnose('mymaster', end).message).toMatch(
+    /handed over to 10\.0\.0\.2:6379 .*REPLICAOF.*SENTINEL REMOVE.*SENTINEL MONITOR/,
+  );
 });

@@ -153,7 +153,7 @@ function withHold(topology: Topology, error: SwitchmasterError): SwitchmasterErr
 function explainHold(topology: Topology, kind: HoldKind): string {
   const { failover, provisional, master, roles, sentinels, holdCauses } = topology;
   if (master && isHeldForHandover(topology))
-    return `that node has handed over to ${formatAddress(master)} without the sentinels, and is not known to replicate from it. Wait for its synchronization or for a failover. If you have stopped it, you can instead run \`SENTINEL REMOVE\` on all sentinels, and then \`SENTINEL MONITOR\` with the new master, and restore settings such as \`auth-pass\``;
+    return `that node has handed over to ${formatAddress(master)} without the sentinels, and is not known to replicate from it. Wait for its synchronization or for a failover. If you have stopped it, you can instead point the other replicas at the new master with \`REPLICAOF\`. Then run \`SENTINEL REMOVE\` on all sentinels, followed by \`SENTINEL MONITOR\` with the new master, and restore settings such as \`auth-pass\``;
   const [promotion, candidate] = kind === 'overdue' ? [provisional, master] : [failover, failover?.candidate];
   const leader = promotion?.leaderLost === false && sentinels.get(promotion.leader);
   const isDown = candidate && roles.get(addressKey(candidate))?.kind === 'unreachable';
