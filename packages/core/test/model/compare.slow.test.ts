@@ -92,16 +92,17 @@ describe('--against-release', { timeout: 240_000 }, () => {
   });
 
   test('fails if the release is missing', async () => {
-    expect(await search()).toMatchObject({ code: 1, errors: expect.stringContaining('could not be loaded') });
+    const { code, errors } = await search();
+    expect(errors).toContain('could not be loaded');
+    expect(code).toBe(1);
   });
 
   test('fails if the release loads, but cannot run', async () => {
     edit('topology/decisions.ts', 'return [decide(', 'return [missing(');
     release('1.0.0');
     edit('topology/decisions.ts', 'return [missing(', 'return [decide(');
-    expect(await search()).toMatchObject({
-      code: 1,
-      errors: expect.stringContaining('fails most histories'),
-    });
+    const { code, errors } = await search();
+    expect(errors).toContain('fails most histories');
+    expect(code).toBe(1);
   });
 });
