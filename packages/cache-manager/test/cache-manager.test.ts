@@ -259,6 +259,13 @@ it('stores the expiry time of a TTL that is a numeric string, which `refreshThre
   for (const key of ['a', 'b']) expect((await keyv.getRaw(key))?.expires).toBeGreaterThan(Date.now());
 });
 
+it('stores entries whose properties are inherited, as those of an ORM model are', async () => {
+  const keyv = createStore({ resolver, ...longTimeouts });
+  onTestFinished(() => keyv.disconnect());
+  await keyv.setMany([Object.create({ key: 'row', value: 1 }) as { key: string; value: number }]);
+  expect(await keyv.get('row')).toBe(1);
+});
+
 describe('with `memory`, a TTL that is a numeric string', () => {
   const ttl = '200' as unknown as number;
   const options = () => ({ resolver, ...longTimeouts, memory: { ttlMs: 600_000 } });
