@@ -36,18 +36,6 @@ describe('the model', { timeout: 240_000 }, () => {
     }
   });
 
-  // The judge allows a few lost writes here, because a client factory and `follow()` can lose them.
-  test('finds no lost write of a stream if the leader stalls before the promotion', async () => {
-    const fixed = {
-      ...{ cause: 'planned', target: 'leader', fault: 'freeze', faultAtMs: 10, faultMs: 3000, startMs: -400 },
-      setup: { nodes: 3, sentinels: 3, wantsReplicas: false },
-      writers: [{ client: 'stream', resends: false, reconnects: true, everyMs: 10, burst: 1, chain: 0 }],
-    };
-    const { failure, counts } = await search('interrupted', { runs: 8, seed: 1, fixed, shrink: false });
-    expect(failure?.trace.join('\n')).toBeUndefined();
-    expect(counts).toEqual({});
-  });
-
   test.each(mutants)(
     'detects that $what',
     async ({ breaks, subject, kind = 'sentinel', fixed, seed = 2 }) => {

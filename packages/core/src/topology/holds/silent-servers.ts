@@ -5,8 +5,8 @@ import { holdCauseOf } from './hold-causes.ts';
 
 /*
  * Traffic must not return to the old master while a silent server can still complete the failover. The candidate and the
- * leader both write their configuration to disk during it, and reply to nobody meanwhile. So a silent one gets
- * `stallTimeoutMs`. One that refuses connections, closes them or rejects the promotion gets the shorter limits.
+ * leader both write their configuration to disk during it, and reply to nobody meanwhile. So one that has been silent
+ * gets `stallTimeoutMs`. One that only refuses connections, closes them or rejects the promotion gets the shorter limits.
  */
 
 /** An earlier result of a poll may precede the leader's `REPLICAOF NO ONE`, or be caused by it. */
