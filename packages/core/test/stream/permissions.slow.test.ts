@@ -9,6 +9,8 @@ import { rawClient } from './raw-client.ts';
 const documented = aclRulesOf('sentinel');
 const required = '+sentinel|get-master-addr-by-name';
 const forEvents = ['+subscribe', '&+*', '&-*'];
+/** Only a client that starts during a failover loses writes without these. */
+const forStart = ['+sentinel|master', '+sentinel|replicas'];
 const others = documented.filter((rule) => /^[+&]/.test(rule) && ![required, ...forEvents].includes(rule));
 
 function startWithout(missing: string): Promise<Cluster> {
@@ -44,7 +46,7 @@ async function lossWithout(missing: string): Promise<number> {
 }
 
 test.each(others)('without `%s`, a planned failover loses nothing', async (rule) => {
-  expectWarnings();
+  expectWarnings(...(forStart.includes(rule) ? [/can lose writes.*a client that starts/] : []));
   expect(await lossWithout(rule)).toBe(0);
 });
 
