@@ -492,6 +492,8 @@ describe('a call that its library leaves pending', () => {
     const { first, ports, outcome } = await startCall(fixture, { repeat });
     await hold(fixture);
     promote(fixture);
+    // Without an announcement, traffic would be held again after 1.5 s.
+    fixture.fakes.announce(replica);
     expect(await outcome).toBe(repeat ? replica.port : 'IN_DOUBT');
     // Too late to cause another attempt.
     first.reject(new ClassifiedError('refused'));
