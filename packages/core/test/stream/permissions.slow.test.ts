@@ -10,7 +10,7 @@ const documented = aclRulesOf('sentinel');
 const required = '+sentinel|get-master-addr-by-name';
 const forEvents = ['+subscribe', '&+*', '&-*'];
 /** Only a client that starts during a failover loses writes without these. */
-const forStart = ['+sentinel|master', '+sentinel|replicas'];
+const forStart = new Set(['+sentinel|master', '+sentinel|replicas']);
 const others = documented.filter((rule) => /^[+&]/.test(rule) && ![required, ...forEvents].includes(rule));
 
 function startWithout(missing: string): Promise<Cluster> {
@@ -46,7 +46,7 @@ async function lossWithout(missing: string): Promise<number> {
 }
 
 test.each(others)('without `%s`, a planned failover loses nothing', async (rule) => {
-  expectWarnings(...(forStart.includes(rule) ? [/can lose writes.*a client that starts/] : []));
+  expectWarnings(...(forStart.has(rule) ? [/can lose writes.*a client that starts/] : []));
   expect(await lossWithout(rule)).toBe(0);
 });
 
