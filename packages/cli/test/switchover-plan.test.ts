@@ -389,3 +389,18 @@ test.each(['SENTINEL MASTER', 'SENTINEL CKQUORUM'])('a denied %s is not a passed
     reasons: [expect.stringContaining(command)],
   });
 });
+
+test.each([
+  ["a third host before the candidate's and the master's", [master, first, second], [3, 2, 1]],
+  ["the candidate's host before the master's", [master, master, first], [3, 1, 2]],
+  ['the listed order on one host', [master, master, master], [1, 2, 3]],
+])('the choice of the leader prefers %s', (_, hosts, order) => {
+  const settings = masterRow({ 'down-after-milliseconds': 8000 });
+  const sentinels = hosts.map(({ host }, i) =>
+    aSentinel(i + 1, { announced: { host, port: 26_379 + i }, master: settings }),
+  );
+  const expected = order.map((number) => aSentinel(number).address);
+  expect(decide(surveyWith(healthy, sentinels), options)).toMatchObject({
+    plan: { candidate: first, sentinels: expected, downAfterOverride: { sentinel: expected[1] } },
+  });
+});
