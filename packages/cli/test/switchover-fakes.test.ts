@@ -88,7 +88,9 @@ describe("the abort of a switchover's own failover", () => {
     await using fakes = await startFakes();
     await fakes.failOver();
     fakes.leader.reply('sentinel', denied);
-    await expect(abortFailover(fakes.context)).rejects.toThrow('NOPERM');
+    await expect(abortFailover(fakes.context)).rejects.toThrow(
+      /can still complete and discard writes.*NOPERM/,
+    );
     fakes.peer.switchMaster(fakes.other);
     expect(await abortFailover(fakes.context)).toMatchObject({ outcome: 'promoted' });
   });

@@ -15,3 +15,12 @@ test.each<[Verdict, boolean]>([
   expect(text.includes('Switched')).toBe(expected);
   expect(text.includes('No acknowledged write was lost')).toBe(expected);
 });
+
+test.each([
+  ['failed', 'unfinished', true],
+  ['done', 'rolled-back', false],
+] as const)('only an unconfirmed abort warns of lost writes: %s', (outcome, verdict, expected) => {
+  const steps = [{ action: 'call-off', outcome, detail: '', tookMs: 1 }] as const;
+  const text = conclusion({ verdict, from: 'a:1', to: 'b:2', pausedMs: 5, steps }, output);
+  expect(text.includes('can still complete, and discard the writes that a:1 accepts')).toBe(expected);
+});

@@ -151,7 +151,7 @@ const cleanupHints: Readonly<Partial<Record<Action, (from: string, to: string) =
   resume: (from) =>
     `The write pause on ${from} expires within 25 s; run CLIENT UNPAUSE on it to lift it now.`,
   restore: () => 'A temporary setting was not restored.',
-  'call-off': (_, to) =>
-    `The leading sentinel may still promote ${to}; run SENTINEL RESET on that sentinel to prevent that.`,
+  'call-off': (from, to) =>
+    `The failover to ${to} can still complete, and discard the writes that ${from} accepts until then; run SENTINEL RESET with the master's name on the leading sentinel to prevent that.`,
   'take-back': (from, to) => `${to} may still be a master; the sentinels will make it a replica of ${from}.`,
 };
