@@ -56,7 +56,7 @@ it.runIf(isLinux).each([
     expect(JSON.stringify(await leader.command('SENTINEL', 'MASTER', cluster.name))).not.toContain(
       'failover_in_progress',
     );
-    // Only the container whose failover was accepted pauses writes.
+    // Only the hook whose failover was accepted pauses writes.
     expect(await pauses()).toBe(1);
     expect(leader.process.logTail(100)).toContain('+promoted-slave');
     expect(await old.command('CONFIG', 'GET', 'repl-ping-replica-period')).toContain('1000007');
@@ -94,6 +94,40 @@ it.runIf(isLinux).each([
 ])('if no sentinel replies, the hook of a $role retries $retries times', async ({ role, retries }) => {
   const fakes = `timeout() { case $* in *ROLE) echo ${role} ;; esac; }; sleep() { printf .; }`;
   expect(await sh(`${fakes}\n${hook}`)).toHaveLength(retries);
+});
+
+/** Runs one attempt of the hook in the master's pod. `tilt` has the `sentinel_tilt` of each sentinel that replies. */
+function attemptFailover(tilt: Readonly<Record<string, number | undefined>>, args = ''): Promise<string> {
+  const infos = Object.entries(tilt).map(
+    ([port, value]) => `*'-p ${port} INFO sentinel') echo sentinel_tilt:${value} ;;`,
+  );
+  const fakes = `
+    set -- ${args}; exec 3>&1
+    hostname() { echo redis-0; }
+    sleep() { echo waits; }
+    timeout() { case $* in
+      ${infos.join(' ')}
+      *SENTINELS*) printf '%s\\n' ip redis-1 port 1 ip redis-2 port 2 ;;
+      *'SENTINEL MASTER'*) echo redis-0.redis ;;
+      *replication) echo state=online ;;
+      *FAILOVER*) echo "$*" >&3 ;;
+    esac; }`;
+  return sh(`${fakes}\n${hook.replace('seq 25', 'seq 1')}`);
+}
+
+it.runIf(isLinux).each([
+  { tilt: { 1: 0, 2: 0, 26_379: 0 }, port: 1 },
+  { tilt: { 1: 1, 2: 0, 26_379: 0 }, port: 2 },
+  { tilt: { 1: 1, 2: 1, 26_379: 0 }, port: 26_379 },
+  { tilt: { 2: 1, 26_379: 1 }, port: 2 },
+])('the hook prefers a leader that is not in TILT: $tilt', async ({ tilt, port }) => {
+  expect(await attemptFailover(tilt)).toContain(`-p ${port} SENTINEL FAILOVER`);
+});
+
+it.runIf(isLinux)("only the node's container starts the failover", async () => {
+  const [node, sentinel] = [...manifest.matchAll(/stop\.sh,?(.*)\]/g)].map(([, args]) => args);
+  expect(await attemptFailover({ 1: 0 }, node)).toContain('SENTINEL FAILOVER');
+  expect(await attemptFailover({ 1: 0 }, sentinel)).toBe('waits\n');
 });
 
 // Other pods can have a replaced pod's old address for 45 s: 30 s in a DNS cache, and 15 s until a sentinel reconnects.

@@ -12,6 +12,7 @@ const manifest = readFileSync(new URL('../../../../docs/kubernetes/redis.yaml', 
   .replaceAll('/data', '.')
   .replaceAll('redis-server', serverBinary());
 const ports = { redis: 6379, sentinel: 26_379 };
+const hooks = { redis: 'sh ../stop.sh', sentinel: 'sh ../stop.sh wait' };
 const containers = ['redis', 'sentinel'] as const;
 type Container = (typeof containers)[number];
 export const ordinals: readonly number[] = [0, 1, 2];
@@ -74,7 +75,7 @@ export class ManifestSet implements AsyncDisposable {
   async stopPod(n: number, how: 'terminate' | 'vanish'): Promise<void> {
     const pod = this.#pod(n);
     this.#ready.delete(pod);
-    if (how === 'terminate') await Promise.all(containers.map((one) => this.exec(n, one, 'sh ../stop.sh')));
+    if (how === 'terminate') await Promise.all(containers.map((one) => this.exec(n, one, hooks[one])));
     this.#pods.delete(n);
     await pod[how]();
     this.#network.removeRecord(pod);
