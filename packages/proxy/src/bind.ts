@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { chmodSync } from 'node:fs';
-import { unlink } from 'node:fs/promises';
+import { stat, unlink } from 'node:fs/promises';
 import { connect, type Server } from 'node:net';
 import type { BoundAddress } from './options.ts';
 
@@ -20,6 +20,9 @@ export function boundAddress(server: Server): BoundAddress {
 }
 
 async function isStaleSocket(path: string): Promise<boolean> {
+  // A regular file refuses connections too. If the path is unusable, `listen()` reports why.
+  const file = await stat(path).catch(() => undefined);
+  if (!file?.isSocket()) return false;
   const socket = connect({ path });
   try {
     await once(socket, 'connect');
