@@ -105,6 +105,21 @@ describe('proxy', () => {
     expect([await before.command('PING'), await after.command('PING')]).toEqual(['PONG', 'PONG']);
   });
 
+  test('moves at the announcement with --switch-on', async () => {
+    await using own = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
+    await own.settled();
+    const stop = new AbortController();
+    let failover: Promise<unknown> | undefined;
+    const onOutput = (text: string): void => {
+      if (text.includes('"type":"switch"')) failover ??= own.failover();
+      if (/"reason":"(promotion|announcement)"/.test(text)) stop.abort();
+    };
+    const flags = ['--listen', '0', '--json', '--switch-on', 'announcement'];
+    const { stdout } = await cli(['proxy', ...flags, ...flagsOf(own)], { signal: stop.signal, onOutput });
+    await failover;
+    expect(stdout).toContain('"reason":"announcement"');
+  });
+
   test('logs the writes that a failover lost', async () => {
     await using own = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
     const old = await own.settled();
@@ -143,6 +158,7 @@ describe('proxy', () => {
   test.each([
     [['--listen', 'here:there'], '--listen: expected a port, host:port or the path of a Unix socket'],
     [['--listen-cert', 'cert.pem'], 'expected --listen-cert and --listen-key together'],
+    [['--switch-on', 'never'], 'Allowed choices are promotion, announcement'],
     [['--socket-mode', '999'], 'Expected three octal digits'],
     [['--socket-mode', '660'], '--socket-mode needs the path of a Unix socket in --listen'],
     [['--durable', 'most'], 'Expected a whole number greater than 0, or "all".'],

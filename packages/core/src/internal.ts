@@ -10,6 +10,7 @@ export { decodePause, encodePause, type SentinelPause } from './guard/pause.ts';
 export { parseMonitoredMaster, type MonitoredMaster } from './guard/queries.ts';
 export { countKeys, lossOnResync, mayReplaceMaster } from './guard/restarted-master.ts';
 export { settingsFromEnv } from './options/environment.ts';
+export { failoverOptionNames, pickFailoverOptions, type FailoverOptions } from './options/failover.ts';
 export { clientOptionNames, replacementFor } from './options/hints.ts';
 export { ignoredUrls } from './options/ignored-variables.ts';
 export { checkDeploymentKeys, checkFirstArgument, resolverNames } from './options/names.ts';

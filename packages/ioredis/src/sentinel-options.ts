@@ -6,12 +6,12 @@ import {
   type NodeAddress,
   type ResolverOptions,
 } from '@switchmaster/core';
-import { validate } from '@switchmaster/core/internal';
+import { pickFailoverOptions, validate, type FailoverOptions } from '@switchmaster/core/internal';
 import { credentialsIn } from './credentials.ts';
 import type { PreferredSlaves } from './preferred-slaves.ts';
 
-/** The Sentinel options of ioredis that say where and how to connect. */
-export interface SentinelOptions {
+/** The Sentinel options of ioredis that say where and how to connect, and our failover options. */
+export interface SentinelOptions extends FailoverOptions {
   readonly sentinels?: readonly SentinelEndpoint[] | null | undefined;
   readonly name?: string | number | null | undefined;
   readonly username?: string | null | undefined;
@@ -71,6 +71,7 @@ export function resolverOptions(
       ...dns,
     },
     mapAddress: natMap ? addressMapper(natMap) : undefined,
+    ...pickFailoverOptions(options),
   };
 }
 

@@ -1,7 +1,11 @@
 import { closedPort } from '@switchmaster/test-support/closed-port';
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { Redis } from 'ioredis';
-import { expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { sourceFor } from '../src/register/leases.ts';
 import { patchClass } from '../src/register/patch-class.ts';
+import { SentinelConnector } from '../src/register/sentinel-connector.ts';
+import { resolverOptions } from '../src/sentinel-options.ts';
 
 test('a class is patched only once', () => {
   class Patched extends Redis {}
@@ -14,4 +18,35 @@ test('a class is patched only once', () => {
     lazyConnect: true,
   }).disconnect();
   expect(lines).toEqual([expect.stringMatching(/^first follows the master 'mymaster'/)]);
+});
+
+describe('the failover options', () => {
+  class Patched extends Redis {}
+  patchClass(Patched as never, 'ioredis', () => {});
+
+  function create(options: object): Redis {
+    const sentinels = [{ host: '127.0.0.1', port: closedPort }];
+    const client = new Patched({ name: 'mymaster', sentinels, lazyConnect: true, ...options });
+    onTestFinished(() => client.disconnect());
+    return client;
+  }
+
+  test.each([
+    { switchOn: 'announcement' },
+    { hold: { timeoutMs: 900 } },
+    { onMinority: 'hold' },
+    { discoveryTimeoutMs: 900 },
+  ])('%j reaches a resolver that only equal clients share', (own) => {
+    const { options } = create(own);
+    expect(resolverOptions(options)).toMatchObject(own);
+    expect(sourceFor(options)).toBe(sourceFor(create(structuredClone(own)).options));
+    expect(sourceFor(options)).not.toBe(sourceFor(create({}).options));
+  });
+
+  test('an invalid one gets the default, and the hook still applies', () => {
+    expectWarnings(/`switchOn` is ignored.*'late'/);
+    const { options } = create({ switchOn: 'late', hold: false });
+    expect(options.Connector).toBe(SentinelConnector);
+    expect(sourceFor(options)).toBe(sourceFor(create({ hold: false }).options));
+  });
 });

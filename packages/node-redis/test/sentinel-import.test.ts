@@ -1,3 +1,4 @@
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import * as redis from 'redis';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -83,4 +84,17 @@ test('our createSentinel() applies the command options in nodeClientOptions', as
   expect({ ...(await client.hGetAll('hash')) }).toEqual({ field: 'value' });
   await (client as unknown as Sentinel).put('key', 'value');
   expect(await master.command('GET', 'shop:key')).toBe('value');
+});
+
+test('our createSentinel() connects despite an invalid failover option', async () => {
+  expectWarnings(/`onMinority` is ignored.*'stop'/);
+  const client = await connect(redis, { onMinority: 'stop' });
+  expect(await client.ping()).toBe('PONG');
+});
+
+test('duplicate() with a failover option returns a sentinel object, or warns if it returns a client', async () => {
+  expectWarnings(/duplicate\(\) ignores `hold`/);
+  const client = await connect(redis);
+  expect('acquire' in client.duplicate({ switchOn: 'announcement' } as object)).toBe(true);
+  expect('acquire' in client.duplicate({ hold: false, name: 'worker' } as object)).toBe(false);
 });

@@ -1,9 +1,14 @@
 import { createResolver, type Resolver } from '@switchmaster/core';
+import type { FailoverOptions } from '@switchmaster/core/internal';
 import * as client from '@redis/client';
 import * as redis from 'redis';
 import { expectTypeOf, test } from 'vitest';
 import { createClient, createClientPool, createSentinel, type Using } from '../src/index.ts';
-import { createClient as createPlainClient, createClientPool as createPlainPool } from '../src/client.ts';
+import {
+  createClient as createPlainClient,
+  createClientPool as createPlainPool,
+  type createSentinel as createPlainSentinel,
+} from '../src/client.ts';
 
 declare const resolver: Resolver;
 
@@ -96,4 +101,9 @@ test('createSentinel() has the methods of a sentinel object and of a client', as
   expectTypeOf(sentinel.sendCommand<string>(true, ['GET', 'key'])).resolves.toBeString();
   expectTypeOf(sentinel.sendCommand<string>(['GET', 'key'])).resolves.toBeString();
   expectTypeOf(await sentinel.acquire()).toHaveProperty('release');
+});
+
+test('createSentinel() takes the failover options', () => {
+  type Options = Parameters<typeof createSentinel | typeof createPlainSentinel>[0];
+  expectTypeOf<Pick<Options, keyof FailoverOptions>>().toEqualTypeOf<FailoverOptions>();
 });

@@ -1,7 +1,13 @@
 import { once } from 'node:events';
-import { createResolver, createServers, isSwitchmasterError, type Resolver } from '@switchmaster/core';
+import {
+  createResolver,
+  createServers,
+  isSwitchmasterError,
+  type Resolver,
+  type ResolverOptions,
+} from '@switchmaster/core';
 import { createProxy, type CreatedProxy, type ProxyOptions } from '@switchmaster/proxy';
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { addConnectionOptions, readConnectionOptions } from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { UsageError } from '../errors.ts';
@@ -18,6 +24,7 @@ interface Options extends CertificateFlags {
   readonly durable?: true | number | 'all';
   readonly durableTimeoutMs?: number;
   readonly readReplicas?: boolean;
+  readonly switchOn?: ResolverOptions['switchOn'];
   readonly maxClients?: number;
   readonly maxHeldBytes?: number;
   readonly waitMs?: number;
@@ -60,6 +67,11 @@ export function registerProxy(program: Command, context: Context): void {
       parseCount,
     )
     .option('--read-replicas', "send reads to a replica, except for a second after the client's own write")
+    .addOption(
+      new Option('--switch-on <event>', 'when clients move during a failover')
+        .choices(['promotion', 'announcement'])
+        .default('promotion'),
+    )
     .option('--max-clients <count>', 'maximum number of clients (default: 10000)', parseCount)
     .option(
       '--max-held-bytes <bytes>',
@@ -77,7 +89,7 @@ export function registerProxy(program: Command, context: Context): void {
   addConnectionOptions(command).action(async (options: Options) => {
     const deployment = await readConnectionOptions(command, context);
     const settings = await proxyOptions(options);
-    await using resolver = createResolver(deployment);
+    await using resolver = createResolver({ ...deployment, switchOn: options.switchOn });
     const starting = start(resolver, settings);
     const output = createOutput(context, options);
     logProxyEvents(resolver, starting, output);

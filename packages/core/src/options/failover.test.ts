@@ -1,6 +1,7 @@
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { describe, expect, it } from 'vitest';
 import type { GuardOptions } from '../guard/types.ts';
-import { parseGuard } from './failover.ts';
+import { parseGuard, pickFailoverOptions } from './failover.ts';
 
 describe('the guard options', () => {
   it('are undefined unless the guard is enabled', () => {
@@ -25,5 +26,33 @@ describe('the guard options', () => {
     [{ dryRun: 1 }, '`guard.dryRun`: expected true or false, got 1'],
   ])('reject %o with a clear message', (guard, message) => {
     expect(() => parseGuard(guard as GuardOptions)).toThrow(message);
+  });
+});
+
+describe("the failover options among a library's options", () => {
+  const valid = {
+    switchOn: 'announcement',
+    hold: false,
+    onMinority: 'hold',
+    discoveryTimeoutMs: 900,
+  } as const;
+
+  it('are the only ones that are picked', () => {
+    const options = { ...valid, guard: true, db: 1 };
+    expect(pickFailoverOptions(options)).toStrictEqual(valid);
+    expect(pickFailoverOptions({ hold: undefined })).toStrictEqual({});
+  });
+
+  it.each([
+    ['switchOn', 'announce'],
+    ['hold', { timeout: 5 }],
+    ['hold', ''],
+    ['onMinority', null],
+    ['discoveryTimeoutMs', '900'],
+  ])('lose only `%s` if it is %j, with one warning', (name, value) => {
+    expectWarnings(new RegExp(`\`${name}\` is ignored, and the default applies`));
+    const options = { ...valid, [name]: value };
+    pickFailoverOptions(options);
+    expect(pickFailoverOptions(options)).toEqual({ ...valid, [name]: undefined });
   });
 });

@@ -1,8 +1,9 @@
+import { warnIgnoredOnce } from '@switchmaster/core/internal';
 import { execute } from '../internals.ts';
 import { invoke, type Client } from '../library.ts';
 import type { Backend } from './backend.ts';
 import { clientFor, forwardMissingMembers, type View } from './forwarding.ts';
-import { isSentinelOnlyOption } from './options.ts';
+import { isFailoverOption, isSentinelOnlyOption } from './options.ts';
 import type { Extension, Sentinel } from './patch.ts';
 
 /** Adds all methods of an ordinary client to the result of our `createSentinel()` and to its leased clients. */
@@ -76,10 +77,20 @@ function duplicateMethod(self: Sentinel, backend: Backend): (this: View, overrid
   const { duplicate } = self as Sentinel & { readonly duplicate: (overrides: object) => unknown };
   return function (overrides = {}) {
     const names = Object.keys(overrides);
-    const isSentinel = names.some(isSentinelOnlyOption) || names.every((one) => sharedOptions.has(one));
+    const isSentinel =
+      names.some(isSentinelOnlyOption) ||
+      names.every((one) => sharedOptions.has(one) || isFailoverOption(one));
     if (isSentinel) return duplicate.call(this, overrides);
+    for (const name of names.filter(isFailoverOption)) warnOfSharedResolver(name);
     return clientFor(this, backend.connections.master.client).duplicate(overrides);
   };
+}
+
+function warnOfSharedResolver(option: string): void {
+  warnIgnoredOnce(
+    `duplicate() ignores \`${option}\` beside client options, because such a duplicate shares the original's resolver. ` +
+      'Set it in createSentinel().',
+  );
 }
 
 function addClientMethods(self: object, client: () => Client): void {

@@ -72,3 +72,14 @@ test('accepts strings as pool sizes', () => {
     replicaPoolSize: 0,
   });
 });
+
+test.each([
+  ['switchOn', 'announcement'],
+  ['hold', false],
+  ['onMinority', 'hold'],
+  ['discoveryTimeoutMs', 900],
+])('passes `%s` to the resolver, and not to the clients', (name, value) => {
+  const { resolver, client } = parse({ [name]: value });
+  expect(resolver).toHaveProperty(name, value);
+  expect(client).not.toHaveProperty(name);
+});

@@ -1,8 +1,9 @@
 import { SwitchmasterError, type NodeAddress, type ResolverOptions } from '@switchmaster/core';
+import { failoverOptionNames, pickFailoverOptions, type FailoverOptions } from '@switchmaster/core/internal';
 import { ClientIdentity, isStreaming, type CredentialOptions } from '../credentials.ts';
 
 /** The options of node-redis' `createSentinel()` that this package reads. All others go to the clients unchanged. */
-export interface SentinelOptions {
+export interface SentinelOptions extends FailoverOptions {
   readonly name: string;
   readonly sentinelRootNodes: readonly NodeAddress[];
   readonly nodeClientOptions?: ServerClientOptions | undefined;
@@ -65,6 +66,10 @@ const sentinelOnlyOptions = new Set([
 
 export function isSentinelOnlyOption(name: string): boolean {
   return sentinelOnlyOptions.has(name);
+}
+
+export function isFailoverOption(name: string): boolean {
+  return failoverOptionNames.some((one) => one === name);
 }
 
 /** The options that a sentinel object reads only at the top level, because they shape its commands. */
@@ -142,10 +147,11 @@ export function parseSentinelOptions(options: SentinelOptions): SentinelConfig {
       ),
       node: toServerOptions(nodeClientOptions, identity, 'nodeClientOptions'),
       mapAddress: nodeAddressMap && toMapAddress(nodeAddressMap),
+      ...pickFailoverOptions(options),
     },
     client: {
       ...nodeClientOptions,
-      ...pick(options, (name) => name !== 'name' && !isSentinelOnlyOption(name)),
+      ...pick(options, (name) => name !== 'name' && !isSentinelOnlyOption(name) && !isFailoverOption(name)),
       keyPrefix,
       socket: pick(nodeClientOptions.socket, (name) => keptSocketOptions.has(name)),
       // The resolver authenticates each connection. A streaming provider also renews the credentials of open ones.
