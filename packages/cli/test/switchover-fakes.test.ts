@@ -1,8 +1,9 @@
 import { createServers, formatAddress } from '@switchmaster/core';
-import { startFakeNode, startFakeSentinel } from '@switchmaster/testing';
+import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
 import { demote } from '../src/switchover/demotion.ts';
+import { describeFullSync } from '../src/switchover/full-sync.ts';
 import { restoreSettings } from '../src/switchover/overrides.ts';
 import { abortFailover, awaitPromotion, requestFailover } from '../src/switchover/promotion.ts';
 import { assertNoRestart } from '../src/switchover/restart.ts';
@@ -188,4 +189,42 @@ it('restores the priority of a replica whose clients the leader disconnects at t
   });
   expect(await restoreSettings(context)).toBe('settings restored');
   expect(calls).toBe(2);
+});
+
+describe('a full synchronization with a new master of version 8.2.0', () => {
+  async function startDemoted(version: string, link: string) {
+    const fakes = await startFakes();
+    const { host, port } = fakes.candidate;
+    const slave0 = 'ip=127.0.0.1,port=1,state=wait_bgsave,offset=0';
+    fakes.candidate.reply('info', infoReply({ redis_version: '8.2.0', role: 'master', slave0 }));
+    fakes.master.reply('info', infoReply({ redis_version: version, master_link_status: link }));
+    const setState = (state: string): void =>
+      fakes.master.reply('role', `*5\r\n+slave\r\n+${host}\r\n:${port}\r\n+${state}\r\n:-1\r\n`);
+    return { ...fakes, setState };
+  }
+
+  it.each([
+    ['7.0.15', 'down', 'sync', /runs 7\.0\.15 .* of 8\.2\.0.* upgrade it at once$/],
+    ['7.0.15', 'up', 'connected', /wait for it before you stop a node$/],
+    ['8.2.0', 'down', 'sync', /wait for it before you stop a node$/],
+  ])('has advice for an old master of %s whose link is %s', async (version, link, state, advice) => {
+    await using fakes = await startDemoted(version, link);
+    fakes.setState(state);
+    expect(await describeFullSync(fakes.context)).toMatch(advice);
+  });
+
+  it('is found between two attempts of an older version', async () => {
+    await using fakes = await startDemoted('7.0.15', 'down');
+    fakes.setState('connect');
+    const advice = describeFullSync(fakes.context);
+    await eventually(() => expect(fakes.wasSent('ROLE')).toBe(true));
+    fakes.setState('sync');
+    expect(await advice).toContain('upgrade it at once');
+  });
+
+  it('does not explain an older version that never connects', async () => {
+    await using fakes = await startDemoted('7.0.15', 'down');
+    fakes.setState('connect');
+    expect(await describeFullSync(fakes.context)).toBeUndefined();
+  });
 });

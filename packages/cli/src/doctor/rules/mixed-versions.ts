@@ -3,6 +3,8 @@ import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, masterOf, type NodeSnapshot, replicasOf, type SentinelSnapshot } from '../snapshot.ts';
 import { groupBy, list } from '../format.ts';
 
+type ServerInfo = Pick<NodeSnapshot, 'info'>;
+
 export const mixedVersions: Rule = {
   name: 'mixed-versions',
   summary: 'Different server versions, especially replicas that are older than their master.',
@@ -44,7 +46,7 @@ function cannotRead(older: readonly NodeSnapshot[], master: NodeSnapshot): Findi
 }
 
 /** For example `7.0.15` or `Valkey 8.1.1`. */
-export function versionOf({ info }: NodeSnapshot | SentinelSnapshot): string {
+export function versionOf({ info }: ServerInfo): string {
   const valkey = info.get('valkey_version');
   return valkey === undefined ? (info.get('redis_version') ?? '') : `Valkey ${valkey}`;
 }
@@ -53,7 +55,7 @@ export function versionOf({ info }: NodeSnapshot | SentinelSnapshot): string {
  * Whether a node can replicate `master`. Patch versions are compatible, and unknown versions are assumed to be. Valkey
  * reads the data of Redis up to 7.2. Redis 7.2 and later read the data of Valkey before 9.
  */
-export function canRead(one: NodeSnapshot, master: NodeSnapshot): boolean {
+export function canRead(one: ServerInfo, master: ServerInfo): boolean {
   const release = releaseOf(one);
   const masterRelease = releaseOf(master);
   if (release === undefined || masterRelease === undefined) return true;
@@ -61,12 +63,12 @@ export function canRead(one: NodeSnapshot, master: NodeSnapshot): boolean {
   return isValkey(one) ? masterRelease <= 7.02 : release >= 7.02 && masterRelease < 9;
 }
 
-function isValkey({ info }: NodeSnapshot): boolean {
+function isValkey({ info }: ServerInfo): boolean {
   return info.has('valkey_version');
 }
 
 /** A comparable number: 7.02 for version 7.2, and 6.1 for 6.10. */
-function releaseOf({ info }: NodeSnapshot): number | undefined {
+function releaseOf({ info }: ServerInfo): number | undefined {
   const [major, minor = 0] = (info.get('valkey_version') ?? info.get('redis_version') ?? '')
     .split('.')
     .map(Number);

@@ -1,3 +1,4 @@
+import { formatAddress } from '@switchmaster/core';
 import { masterState } from '../master-state.ts';
 import { isMasterOutdated, replicasAheadOfMaster } from '../replication-history.ts';
 import { outdatedMasterAdvice } from '../recovery/outdated-master.ts';
@@ -7,12 +8,14 @@ import {
   isConnected,
   isDown,
   isQueryable,
+  masterOf,
   type NodeSnapshot,
   replicasOf,
   type Snapshot,
   viewsOf,
 } from '../snapshot.ts';
 import { list, plural } from '../format.ts';
+import { canRead, versionOf } from './mixed-versions.ts';
 
 export const replicaLink: Rule = {
   name: 'replica-link',
@@ -34,12 +37,26 @@ export const replicaLink: Rule = {
         why: all
           ? 'New writes exist only on the master, so any failover loses data.'
           : 'A disconnected replica misses all new writes. Sentinel does not promote it once its link has been down too long.',
-        todo: "Check the replica's log. Common causes: masterauth or masteruser is wrong, the master is unreachable from the replica, or the full resync keeps failing (client-output-buffer-limit replica).",
+        todo: linkAdvice(disconnected, masterOf(snapshot)),
         about: addressesOf(disconnected),
       },
     ];
   },
 };
+
+const commonCauses =
+  'Common causes: masterauth or masteruser is wrong, the master is unreachable from the replica, or the full resync keeps failing (client-output-buffer-limit replica).';
+
+function linkAdvice(disconnected: readonly NodeSnapshot[], master: NodeSnapshot | undefined): string {
+  const older = disconnected.filter((node) => master && !canRead(node, master));
+  if (!master || older.length === 0) return `Check the replica's log. ${commonCauses}`;
+  const names = older.map((node) => `${formatAddress(node.address)} (${versionOf(node)})`);
+  const upgrade = `Upgrade ${list(names)} now: a replica that cannot read the snapshot of the master (${versionOf(master)}) never synchronizes.`;
+  const others = disconnected.filter((node) => !older.includes(node));
+  return others.length === 0
+    ? `${upgrade} The replica's log shows whether there is another cause.`
+    : `${upgrade} Check the log of ${list(addressesOf(others))}. ${commonCauses}`;
+}
 
 function newerThanMaster(snapshot: Snapshot, ahead: readonly NodeSnapshot[]): Finding {
   return {
