@@ -5,7 +5,10 @@ const okReply = Buffer.from('+OK\r\n');
 const queuedReply = Buffer.from('+QUEUED\r\n');
 const errorMarker = 0x2d;
 
-/** If a `MULTI` has no reply, the server may have refused it, and run the following commands at once. */
+/**
+ * Marks the commands after an unanswered `MULTI` as outside their transaction, and removes no exchange. The server may have
+ * refused the `MULTI`, and run them at once.
+ */
 export function withoutUnconfirmedTransactions(unanswered: readonly Exchange[]): Exchange[] {
   let isUnconfirmed = false;
   return unanswered.map((exchange) => {
