@@ -43,11 +43,12 @@ async function readJson(path: string): Promise<Record<string, unknown>> {
 async function setVersion(): Promise<string> {
   const path = join(clone, 'package.json');
   const manifest = await readJson(path);
-  const edit = (fields: object): Promise<void> =>
-    writeFile(path, `${JSON.stringify({ ...manifest, ...fields }, null, 2)}\n`);
+  // Like a manual edit, this leaves the file unformatted.
+  const edit = (fields: object): Promise<void> => writeFile(path, JSON.stringify({ ...manifest, ...fields }));
   await edit({ published: true, repository: undefined });
   await rejects(inClone('node scripts/check-release.mjs'), /Set `repository`/);
   await edit({ published: true, repository });
+  await inClone('pnpm install-lines; pnpm format:check');
 
   // Between releases there may be no changeset, and `changeset version` would then do nothing.
   if (currentVersion !== '0.0.0')
