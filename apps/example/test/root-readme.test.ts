@@ -44,9 +44,8 @@ describe('the examples in the root README', () => {
     const { output } = await run(
       examples.find(({ heading }) => heading === 'NestJS') as Example,
       `import { NestFactory } from '@nestjs/core';
-       import { getRedisToken } from '@switchmaster/nestjs';
        const app = await NestFactory.createApplicationContext(AppModule, { logger: false });
-       console.log(await app.get(getRedisToken()).ping());
+       console.log(await app.get(Visits).redis.ping());
        await app.close();`,
     );
     expect(output).toEqual(['PONG']);

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { closedPort } from '@switchmaster/test-support/closed-port';
 import { parseExamples, runExample, type Example } from '@switchmaster/test-support/readme';
 import {
   eventually,
@@ -80,6 +81,18 @@ test('the rate limiter of clients.md limits requests, and lets them pass in a ha
   await own.kill(master);
   await until(() => redis.status !== 'ready');
   expect(await isAllowed('ada')).toBe(true);
+});
+
+test('the rate limiter of clients.md starts without Redis', async () => {
+  vi.spyOn(console, 'warn').mockReturnValue();
+  const example = parseExamples(await read('clients')).find(({ heading }) =>
+    heading.includes('rate limiter'),
+  );
+  const { output } = await runExample(example as Example, {
+    from: import.meta.url,
+    sentinels: [{ host: '127.0.0.1', port: closedPort }],
+  });
+  expect(output).toContain('true');
 });
 
 test('the lock of durable.md waits for the replicas, and keeps its owner when the master crashes', async () => {
