@@ -132,7 +132,6 @@ describe('the options table', () => {
     const defaults: Record<string, unknown> = {
       ...{ ...rest, ...set, ...settings },
       ...{
-        'hold.timeoutMs': settings.holdTimeoutMs,
         'hold.leadMs': settings.holdLeadMs,
         'backoff.initialMs': backoff.initialMs,
         'backoff.maxMs': backoff.maxMs,
