@@ -80,15 +80,16 @@ export async function expectDocumentedPermissions(project: TempProject, cluster:
     const line = `bin/switchmaster ${command} ${flags} --timeout-ms 20000`;
     return await project.shell(withLocalAddresses(line, cluster), { REDISCLI_AUTH: 'secret' });
   };
+  const rules = (cell: RegExp): string => extract('docs/security.md', cell).replaceAll('\\', '');
   const report = await runWithAcl(
-    extract('docs/security.md', /nodes\s+`(\+ping[^`]*)`/),
-    extract('docs/security.md', /sentinels\s+`(\+ping[^`]*)`/),
+    rules(/^\| `doctor`.*`(.+)`/m),
+    rules(/^\| `doctor`.*?`(\+.+?)`/m),
     'doctor --rule own-rights --json',
   );
   expectLine(report, '"findings":[]');
   await runWithAcl(
-    extract('docs/switchover.md', /^\+role .*/m),
-    extract('docs/switchover.md', /`([^`]*)`\s+on\s+the\s+sentinels/),
+    rules(/^\| `switchover`.*`(.+)`/m),
+    rules(/^\| `switchover`.*?`(\+.+?)`/m),
     'switchover --dry-run --force',
   );
 }

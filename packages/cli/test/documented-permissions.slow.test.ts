@@ -31,7 +31,7 @@ async function expectSuccess(cluster: Cluster, ...command: readonly string[]): P
 describe.runIf(isRedis7OrLater)('the documented permissions are enough for', () => {
   test('pause, resume and repair', async () => {
     await using cluster = await startCluster({ replicas: 1, downAfterMs: 30_000 });
-    await grant(cluster, rules(/sentinels\s+`(\+ping[^`]*)`/), rules(/nodes\s+`(\+ping[^`]*)`/));
+    await grant(cluster, rules(/^\| `doctor`.*?`(\+.+?)`/m), rules(/^\| `doctor`.*`(.+)`/m));
     await expectSuccess(cluster, 'pause');
     await expectSuccess(cluster, 'resume');
 
@@ -42,6 +42,14 @@ describe.runIf(isRedis7OrLater)('the documented permissions are enough for', () 
     await expectSuccess(cluster, 'repair', '--yes');
     expect(await replica?.role()).not.toBe('master');
     expect(await priorities(cluster)).toEqual([100, 100]);
+  });
+
+  test('a switchover', { timeout: 120_000 }, async () => {
+    await using cluster = await startCluster({ replicas: 1, downAfterMs: 30_000 });
+    const former = await cluster.master();
+    await grant(cluster, rules(/^\| `switchover`.*?`(\+.+?)`/m), rules(/^\| `switchover`.*`(.+)`/m));
+    await expectSuccess(cluster, 'switchover', '--yes');
+    expect(await former.role()).not.toBe('master');
   });
 
   test('every drill', { timeout: 120_000 }, async () => {

@@ -10,13 +10,15 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createResolver, type GuardOptions, type Resolver } from '../src/index.ts';
 import { encodeRaisedDownAfter } from '../src/guard/down-after-override.ts';
 import { asMap, type Reply } from '../src/wire/resp/reply.ts';
+import { aclRulesOf } from './permissions.ts';
 import { assertNoLeaks, Recorder, within } from './support.ts';
 
 assertNoLeaks();
 
-const page = await readFile(new URL('../../../docs/guard.md', import.meta.url), 'utf8');
+const page = await readFile(new URL('../../../docs/security.md', import.meta.url), 'utf8');
+const [, guardRules = ''] = /^\| `guard`.*`(\+.+)`/m.exec(page.replaceAll('\\', '')) ?? [];
 const userOn = (kind: 'sentinel' | 'node'): string =>
-  page.split(`<!-- rights: ${kind} -->\n\n`)[1]?.split('\n')[1] ?? '';
+  ['user guard', ...aclRulesOf(kind), ...(kind === 'sentinel' ? [guardRules] : [])].join(' ');
 const credentials = { username: 'guard', password: 'secret' };
 
 describe('the guard, with down-after-milliseconds at 30 s', () => {
