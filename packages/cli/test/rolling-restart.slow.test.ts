@@ -2,17 +2,20 @@ import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { cli, type CliResult, flagsOf, Load } from './switchover-support.ts';
+import { cli, type CliResult, Load } from './switchover-support.ts';
 
 const manual = await readFile(new URL('../../../docs/switchover.md', import.meta.url), 'utf8');
 const steps =
   manual.split('\n## ').find((section) => section.startsWith('Restart or upgrade all hosts')) ?? '';
-const [check = [], switchover = []] = [...steps.matchAll(/`switchmaster ([^`]+)`/g)].map(([, line = '']) =>
-  line.split(' '),
-);
+const [check = '', switchover = ''] = steps.match(/(?<=switchmaster )[^`\n]+/g) ?? [];
+
+/** Runs a command of the manual, and replaces only its address. */
+function runLine(line: string, cluster: Cluster): Promise<CliResult> {
+  return cli(line.replace('s1:26379', cluster.sentinelHandles[0]?.address ?? '').split(' '));
+}
 
 function runCheck(cluster: Cluster): Promise<CliResult> {
-  return cli([...check, ...flagsOf(cluster)]);
+  return runLine(check, cluster);
 }
 
 async function awaitCheck(cluster: Cluster): Promise<void> {
@@ -54,7 +57,7 @@ test.each([1, 2])(
       await restartHost(cluster, replica);
       await awaitCheck(cluster);
     }
-    const { exitCode, stdout } = await cli([...switchover, '--yes', ...flagsOf(cluster)]);
+    const { exitCode, stdout } = await runLine(`${switchover} --yes`, cluster);
     expect(stdout).toContain('✓ verify');
     expect(exitCode).toBe(0);
     await awaitCheck(cluster);
@@ -70,3 +73,24 @@ test.each([1, 2])(
       await eventually(async () => expect(await node.command('DBSIZE')).toBe(keys));
   },
 );
+
+test.each([
+  { priorities: [100, 0], exitCode: 0 },
+  { priorities: [100, 10], exitCode: 0 },
+  { priorities: [0, 0], exitCode: 1 },
+])('the check exits with $exitCode for the priorities $priorities', async ({ priorities, exitCode }) => {
+  await using cluster = await startCluster({ downAfterMs: 30_000 });
+  await awaitCheck(cluster);
+  for (const [index, replica] of (await cluster.replicas()).entries())
+    await replica.command('CONFIG', 'SET', 'replica-priority', String(priorities[index]));
+  const result = await runCheck(cluster);
+  expect(result.stdout).toContain('replica-priority');
+  expect(result).toMatchObject({ exitCode });
+});
+
+test('the check fails if most sentinels no longer monitor the master', async () => {
+  await using cluster = await startCluster({ downAfterMs: 30_000 });
+  await awaitCheck(cluster);
+  for (const index of [1, 2]) await cluster.sentinelCommand(index, 'SENTINEL', 'REMOVE', cluster.name);
+  expect(await runCheck(cluster)).toMatchObject({ exitCode: 1 });
+});
