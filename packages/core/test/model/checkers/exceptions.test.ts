@@ -43,5 +43,5 @@ test.each([
     repliedAt: 5010,
     next: { at: 2200, failover },
   };
-  expect(allows("The client's packets are dropped during a failover", loss)).toBe(isAllowed);
+  expect(allows("If the client's packets are dropped during a failover", loss)).toBe(isAllowed);
 });
