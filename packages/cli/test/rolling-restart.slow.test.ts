@@ -9,9 +9,13 @@ const steps =
   manual.split('\n## ').find((section) => section.startsWith('Restart or upgrade all hosts')) ?? '';
 const [check = '', switchover = ''] = steps.match(/(?<=switchmaster )[^`\n]+/g) ?? [];
 
-/** Runs a command of the manual, and replaces only its address. */
+/** Runs a command of the manual, and replaces only its addresses. */
 function runLine(line: string, cluster: Cluster): Promise<CliResult> {
-  return cli(line.replace('s1:26379', cluster.sentinelHandles[0]?.address ?? '').split(' '));
+  const local = line.replaceAll(
+    /s(\d):26379/g,
+    (_, n: string) => cluster.sentinelHandles[Number(n) - 1]?.address ?? '',
+  );
+  return cli(local.split(' '));
 }
 
 function runCheck(cluster: Cluster): Promise<CliResult> {
