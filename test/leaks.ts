@@ -1,11 +1,17 @@
 import { createHook } from 'node:async_hooks';
 import { eventually } from '@switchmaster/testing';
-import { afterAll, beforeEach, expect } from 'vitest';
+import { afterAll, beforeEach, expect, type TestContext } from 'vitest';
 
 /** Longer than the tests' command timeouts of 20 s, whose timers may run out after a client has closed. */
 const timeoutMs = 45_000;
 
-/** Fails any test of the calling file that leaks a socket or timer created by the package, including unref'd ones. */
+/**
+ * By package, the test that has leaked in this process. A leaked client keeps creating sockets and timers, which would fail
+ * every later test, also in other files.
+ */
+const leakingTests = new Map<string, TestContext['task']>();
+
+/** Fails the first test of the calling file that leaks a socket or timer created by the package, including unref'd ones. */
 export function assertNoLeaksOf(packageFolder: string): void {
   const made = new Map<Resource, Error>();
   // A `destroy` hook would make Node.js track every promise, which is slow.
@@ -20,11 +26,15 @@ export function assertNoLeaksOf(packageFolder: string): void {
   }).enable();
   const leaks = (): string[] =>
     [...made].flatMap(([resource, where]) => (isOpen(resource) ? createdBy(packageFolder, where) : []));
-  const check = async (): Promise<void> => {
+  const check = async ({ task }: TestContext): Promise<void> => {
     try {
+      // If that test has passed in a retry, no leak has been reported yet.
+      if (leakingTests.get(packageFolder)?.result?.state === 'fail') return;
       await eventually(() => expect(leaks().join('\n')).toBe(''), { timeoutMs });
+    } catch (error) {
+      leakingTests.set(packageFolder, task);
+      throw error;
     } finally {
-      // Only the leaking test should fail.
       made.clear();
     }
   };

@@ -1,5 +1,5 @@
 import crypto from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import fs, { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { createServer } from 'node:net';
 import os, { tmpdir } from 'node:os';
@@ -32,6 +32,21 @@ test('a user ID without an entry in /etc/passwd can reserve a port', async () =>
   syncBuiltinESMExports();
   onTestFinished(() => {
     userInfo.mockRestore();
+    syncBuiltinESMExports();
+  });
+  const reservations = new Reservations();
+  const port = await reservations.port('127.0.0.1');
+  expect(held()).toContain(`port-${port}`);
+  reservations.release();
+});
+
+test('a port is reserved even if another process removes the folder during its creation', async () => {
+  const mkdir = vi.spyOn(fs, 'mkdirSync').mockImplementationOnce(() => {
+    throw Object.assign(new Error('no such file or directory'), { code: 'ENOENT' });
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    mkdir.mockRestore();
     syncBuiltinESMExports();
   });
   const reservations = new Reservations();

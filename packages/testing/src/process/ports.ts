@@ -57,11 +57,11 @@ export class Reservations {
   }
 
   #reserve(name: string): boolean {
-    mkdirSync(this.#folder, { recursive: true });
     const path = join(this.#folder, name);
     if (!existsSync(path) || isStale(path)) {
       rmSync(path, { force: true });
       try {
+        mkdirSync(this.#folder, { recursive: true });
         writeFileSync(path, String(process.pid), { flag: 'wx' });
         this.#reserved.add(name);
         return true;
