@@ -44,19 +44,22 @@ async function startLeader(replicas: readonly InstanceFields[], parallelSyncs = 
   };
 }
 
-test('parallel-syncs is raised and restored if a silent replica blocks a healthy one', async () => {
-  await using leader = await startLeader([silent, queued]);
-  await releaseQueuedReplicas(leader.context);
-  expect(leader.changes).toEqual([
-    'down-after-milliseconds 5000 parallel-syncs 1000500001',
-    'down-after-milliseconds 5000 parallel-syncs 1',
-  ]);
-});
+test.each(['reconf_sent', 'reconf_inprog'])(
+  'parallel-syncs is raised and restored if a silent replica in %s blocks a healthy one',
+  async (state) => {
+    await using leader = await startLeader([{ ...silent, flags: `slave,${state}` }, queued]);
+    await releaseQueuedReplicas(leader.context);
+    expect(leader.changes).toEqual([
+      'down-after-milliseconds 5000 parallel-syncs 1000500001',
+      'down-after-milliseconds 5000 parallel-syncs 1',
+    ]);
+  },
+);
 
 test.each<[string, InstanceFields[], string]>([
   ['the limit is not reached', [silent, queued], '2'],
   ['the first replica responds', [{ flags: 'slave,reconf_sent' }, queued], '1'],
-  ['the first replica is loading', [{ ...silent, flags: 'slave,reconf_inprog' }, queued], '1'],
+  ['the first replica is loading', [{ flags: 'slave,reconf_inprog' }, queued], '1'],
   ['no replica waits', [silent, { flags: 'slave,promoted' }, { flags: 'slave,reconf_done' }], '1'],
   ['the waiting replica has stopped', [silent, { flags: 'slave,disconnected' }], '1'],
   ['the waiting replica is silent too', [silent, { ...silent, ...queued }], '1'],

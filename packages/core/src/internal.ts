@@ -29,6 +29,7 @@ export * as parseSetting from './options/settings.ts';
 export * as validate from './validate.ts';
 export {
   compareReplicas,
+  maxPingAgeMs,
   parseMasterView,
   parseReplicaView,
   replicaExclusion,

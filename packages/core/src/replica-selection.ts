@@ -39,7 +39,8 @@ export type ReplicaExclusion = 'down' | 'priority-zero' | 'stale-info' | 'link-d
 
 type Fields = Pick<ReadonlyMap<string, string>, 'get'>;
 
-const maxPingAgeMs = 5000;
+/** Sentinel does not promote a replica that has not replied to `PING` for this long. */
+export const maxPingAgeMs = 5000;
 const maxInfoAgeMs = { masterUp: 30_000, masterDown: 5000 };
 
 /** The replica that the sentinel would promote now. `undefined` means that it fails with `NOGOODSLAVE`. */
