@@ -19,6 +19,7 @@ export class ConnectionState implements TransactionOwner {
   connection = 0;
   /** The number of failovers that may have lost a write of this client while its stream stayed open. */
   lossyMoves = 0;
+  /** How often node-redis has begun to write to its socket. `ClientLink` counts, so that a `QueuedCommand` can detect its write. */
   batches = 0;
   readonly #client: Client;
   readonly #library: Library;
@@ -83,7 +84,10 @@ export class ConnectionState implements TransactionOwner {
 
   /**
    * Called when a pool lends the client. An aborted transaction that an earlier `execute()` has left open is forgotten,
-   * unless the application sends each of its commands through the pool.
+   * unless the application sends each of its commands through the pool (`spansUses`).
+   *
+   * For example, `pool.sendCommand(['MULTI'])` and a following `pool.set(…)` are two uses, and the first ends right after
+   * `MULTI`. If that transaction were forgotten, the `SET` would run outside it.
    */
   beginUse(): void {
     const transaction = this.#transaction;
