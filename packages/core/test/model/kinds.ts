@@ -12,6 +12,7 @@ import {
 } from './scenarios/interrupted.ts';
 import type { Invariant } from './checkers/invariants.ts';
 import { plannedHistories, plannedScript } from './scenarios/planned.ts';
+import { silentHostHistories, silentHostScript } from './scenarios/silent-host.ts';
 import { Simulation, type BaseHistory, type Outcome, type RunOptions, type Script } from './simulation.ts';
 import { outageTimings, realTimings, shortTimings, type Timings } from './servers/timings.ts';
 import { startScript, startHistories } from './scenarios/start.ts';
@@ -59,6 +60,7 @@ export type Kind =
   | 'start'
   | 'eviction'
   | 'interrupted'
+  | 'host'
   | 'partition'
   | 'handover'
   | 'fuzz'
@@ -86,11 +88,12 @@ function simulate<T extends BaseHistory>(
 
 /** See `README.md`. */
 export const kinds: Readonly<Record<Kind, Definition>> = {
-  planned: simulate(53, plannedHistories, realTimings, plannedScript),
+  planned: simulate(50, plannedHistories, realTimings, plannedScript),
   sentinel: simulate(5, histories, shortTimings, sentinelScript),
   start: simulate(8, startHistories, shortTimings, startScript),
   eviction: simulate(2, evictionHistories, shortTimings, evictionScript),
   interrupted: simulate(7, interruptedHistories, outageTimings, interruptedScript),
+  host: simulate(3, silentHostHistories, realTimings, silentHostScript),
   partition: simulate(3, partitionHistories, outageTimings, interruptedScript),
   handover: simulate(2, handoverHistories, outageTimings, interruptedScript),
   fuzz: define(20, fuzzHistories, runFuzzHistory),

@@ -5,6 +5,7 @@ import { realSubject } from './client/load-core.ts';
 import { findings } from './findings.ts';
 import { invariants } from './checkers/invariants.ts';
 import { durableExceptions, exceptions } from './checkers/exceptions.ts';
+import { silentHostExceptions } from './checkers/silent-host-exceptions.ts';
 import { kinds, search } from './kinds.ts';
 import { mutants } from './mutants.ts';
 
@@ -18,6 +19,7 @@ describe('the model', { timeout: 240_000 }, () => {
     ['start', 30],
     ['eviction', 10],
     ['interrupted', 30],
+    ['host', 10],
     ['partition', 10],
     ['handover', 10],
   ] as const)('finds no violation: %s', async (kind, runs) => {
@@ -56,6 +58,7 @@ describe('the model', { timeout: 240_000 }, () => {
   test.each([
     [['guarantees', 'rare-faults', 'how-it-works'], exceptions],
     [['durable', 'rare-faults'], durableExceptions],
+    [['guarantees', 'rare-faults', 'durable'], Object.values(silentHostExceptions).flat()],
   ])('allows only the losses that %j name', (names, allowed) => {
     const pages = names.map((page) => new URL(`../../../../docs/${page}.md`, import.meta.url));
     const manual = pages.map((page) => readFileSync(page, 'utf8').replaceAll('\n', ' ')).join(' ');

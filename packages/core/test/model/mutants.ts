@@ -33,7 +33,7 @@ export interface Mutant {
   readonly seed?: number;
 }
 
-const { step, Followers, outcomesOf } = realSubject;
+const { step, Followers, outcomesOf, awaitsAnnouncement } = realSubject;
 
 type Step = typeof step;
 
@@ -109,6 +109,11 @@ class IgnoresUnfollow extends Followers {
 const ignoringSilence = withStep((before, observation, now) =>
   step({ ...before, settings: { ...before.settings, stallTimeoutMs: 2000 } }, observation, now),
 );
+
+const notCountingCandidate = withStep((before, observation, now) => {
+  const [after, changes] = step(before, observation, now);
+  return [after.failover && !after.hold ? { ...after, promotableReplicas: 1 } : after, changes];
+});
 
 const hungCandidate = { cause: 'planned', target: 'candidate', fault: 'freeze', faultAtMs: 0, faultMs: 3800 };
 
@@ -459,10 +464,7 @@ export const mutants: readonly Mutant[] = [
     breaks: 'no write is lost',
     kind: 'interrupted',
     fixed: { ...hungCandidate, options: { hold: { timeoutMs: 3300 } } },
-    subject: withStep((before, observation, now) => {
-      const [after, changes] = step(before, observation, now);
-      return [after.failover && !after.hold ? { ...after, promotableReplicas: 1 } : after, changes];
-    }),
+    subject: notCountingCandidate,
   },
   {
     what: 'a silent candidate gets only 2 s',
@@ -477,6 +479,26 @@ export const mutants: readonly Mutant[] = [
     kind: 'interrupted',
     fixed: { ...hungCandidate, target: 'leader', isAtSave: true, faultMs: 3000, startMs: -400 },
     subject: ignoringSilence,
+  },
+  {
+    what: 'a silent leader is not awaited if the node on its host is silent too',
+    breaks: 'no write is lost',
+    kind: 'host',
+    subject: {
+      ...realSubject,
+      awaitsAnnouncement: ({ failover, ...topology }, successor) =>
+        awaitsAnnouncement(
+          { ...topology, failover: failover && { ...failover, wasLeaderSilent: false } },
+          successor,
+        ),
+    },
+  },
+  {
+    what: 'a candidate on a silent host is not counted, although its leader is reachable',
+    breaks: 'no write is lost',
+    kind: 'host',
+    fixed: { leader: 's1', target: 'candidate', faultAtMs: 300, faultMs: 45_000 },
+    subject: notCountingCandidate,
   },
   {
     what: 'a move forgets the last command in flight',

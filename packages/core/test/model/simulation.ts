@@ -4,6 +4,7 @@ import { ClientProcess, type ProcessSetup } from './client/client-process.ts';
 import { core, startCore, type Host, type Subject } from './client/load-core.ts';
 import { Deployment, type Setup } from './servers/deployment.ts';
 import { ForeignServer } from './servers/foreign-deployment.ts';
+import { durableExceptions, exceptions, type Exceptions } from './checkers/exceptions.ts';
 import { InvariantChecker } from './checkers/invariants.ts';
 import { judge } from './checkers/judge.ts';
 import type { RedisNode } from './servers/redis-node.ts';
@@ -59,6 +60,8 @@ export class Simulation {
   /** When the resolver found its first master, and when it moved to each later one. */
   readonly movedAt: number[] = [];
   onStep: ((topology: Topology) => void) | undefined;
+  /** The losses that the judge allows. */
+  exceptions: Exceptions = { plain: exceptions, durable: durableExceptions };
   #reference: ReferenceClient | undefined;
   #remarks: ReadonlySet<string> = new Set(['not judged']);
   #error: Error | undefined;

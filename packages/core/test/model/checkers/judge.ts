@@ -3,7 +3,7 @@ import { encode } from '../base/resp.ts';
 import type { Write } from '../client/writer.ts';
 import type { Promotion, RedisNode, Run } from '../servers/redis-node.ts';
 import type { Simulation } from '../simulation.ts';
-import { durableExceptions, exceptions, maxLagMs, reconnectMs, type Loss } from './exceptions.ts';
+import { maxLagMs, reconnectMs, type Loss } from './exceptions.ts';
 import { toleranceMs, type ReferenceClient } from './reference-client.ts';
 
 /*
@@ -27,7 +27,7 @@ export function judge(
   master: RedisNode,
   reference: ReferenceClient | undefined,
 ): Set<string> {
-  const { world, writers, checker } = simulation;
+  const { world, writers, checker, exceptions } = simulation;
   const remarks = new Set<string>();
   const copies = groupBy(master.list, (tag) => tag);
   const runs = groupBy(
@@ -50,7 +50,7 @@ export function judge(
     if (!isDurable && simulation.history.options.hold === false) continue;
     if (losses.length > 0) remarks.add(`lost a write of a client ${isDurable ? 'with' : 'without'} durable`);
     const remaining = losses.filter((loss) => {
-      const exception = (isDurable ? durableExceptions : exceptions).find(({ allows }) => allows(loss));
+      const exception = exceptions[isDurable ? 'durable' : 'plain'].find(({ allows }) => allows(loss));
       if (exception) remarks.add(`allowed${isDurable ? ', durable' : ''}: ${exception.row}`);
       return !exception;
     });

@@ -2,6 +2,7 @@ import { outcomesOf } from '../../../src/engine/recovery/plan.ts';
 import { Followers } from '../../../src/resolver/followers.ts';
 import { nextDeadline, step } from '../../../src/topology/decisions.ts';
 import { isHandedOver, isHandoverPending } from '../../../src/topology/holds/handover.ts';
+import { awaitsAnnouncement } from '../../../src/topology/holds/hold-causes.ts';
 import { safeUntil } from '../../../src/topology/holds/safe-until.ts';
 import { admit } from '../../../src/topology/identity/membership.ts';
 import { isForeignNode } from '../../../src/topology/identity/node-identity.ts';
@@ -25,6 +26,7 @@ export const subject: {
   isForeignNode: typeof isForeignNode;
   isHandedOver: typeof isHandedOver;
   isHandoverPending: typeof isHandoverPending;
+  awaitsAnnouncement: typeof awaitsAnnouncement;
   outcomesOf: typeof outcomesOf;
   Followers: typeof Followers;
 } = {
@@ -35,6 +37,7 @@ export const subject: {
   isForeignNode,
   isHandedOver,
   isHandoverPending,
+  awaitsAnnouncement,
   outcomesOf,
   Followers,
 };

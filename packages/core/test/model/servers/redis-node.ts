@@ -35,6 +35,8 @@ export interface Run {
   readonly lineage: readonly Promotion[];
   /** The nodes that most running sentinels had marked as down. */
   readonly down: readonly RedisNode[];
+  /** The nodes to which most sentinels had no connection. */
+  readonly disconnected: readonly RedisNode[];
   /** See {@link Deployment.newestMasters}. */
   readonly named: readonly string[];
   /** Whether the command had waited in the socket of a frozen node. */
@@ -136,6 +138,7 @@ export class RedisNode extends Server {
       readAt: this.now,
       lineage: this.lineage,
       down: nodes.filter((node) => node.#isMarkedDown()),
+      disconnected: nodes.filter((node) => node.#isDisconnected()),
       named: this.world.newestMasters(),
       wasUnread: this.since === this.now,
       blockedUntil,
@@ -152,6 +155,11 @@ export class RedisNode extends Server {
     // A sentinel that was reset does not learn of a node that is down.
     const unaware = running.filter(({ nodes }) => !nodes.has(this.name));
     return recent.length > 0 && 2 * (recent.length + unaware.length) > running.length;
+  }
+
+  #isDisconnected(): boolean {
+    const { sentinels } = this.world;
+    return 2 * sentinels.filter(({ nodes }) => !nodes.get(this.name)?.hasLink).length > sentinels.length;
   }
 
   /** Adds to the replication stream of a master, and returns the offset. */

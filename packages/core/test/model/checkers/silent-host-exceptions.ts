@@ -1,0 +1,94 @@
+import { client } from '../base/network.ts';
+import {
+  hasReturningReplica,
+  noticeMs,
+  precedesCrash,
+  replicationLag,
+  stallMs,
+  undonePromotion,
+  type Exception,
+  type Exceptions,
+  type Loss,
+} from './exceptions.ts';
+
+/*
+ * The losses that the manual allows if one silent host is the only fault. The general exceptions must cover sequences of
+ * faults, so they would excuse a hold that ends after 1.5 s, and every write to a master whose host has just returned.
+ */
+
+/** The leader sends a hello message at its first tick after the announcement. */
+const firstHelloMs = 102;
+
+function wasSilent({ simulation: { world } }: Loss, name: string, from: number, to: number): boolean {
+  return world.network.faults.has(client, name, from, to);
+}
+
+/** Whether the leader fell silent before its selection could reach the resolver, and has not been back for long. */
+function missesSelection(loss: Loss): boolean {
+  const { simulation, run, next, repliedAt } = loss;
+  if (next?.failover?.master !== run.node.name) return false;
+  const { leader, startedAt, selectedAt } = next.failover;
+  const arrivesAt = selectedAt + simulation.world.network.maxLatencyMs(leader.name);
+  return (
+    wasSilent(loss, leader.name, startedAt, arrivesAt) &&
+    wasSilent(loss, leader.name, run.at - noticeMs, repliedAt)
+  );
+}
+
+/** Whether the old master acknowledged the write after the whole wait for a silent leader or candidate. */
+function followsFullWait(loss: Loss): boolean {
+  const { run, next, repliedAt, isShared } = loss;
+  if (next?.failover?.master !== run.node.name || !isShared) return false;
+  const { leader, candidate, startedAt } = next.failover;
+  const isInterrupted = [leader.name, candidate].some((name) => wasSilent(loss, name, startedAt, repliedAt));
+  return isInterrupted && repliedAt >= startedAt + stallMs;
+}
+
+/** Whether a host was silent at the leader's first hello message, and a sentinel that missed it demoted the new master. */
+function precedesStaleDemotion(loss: Loss): boolean {
+  const {
+    simulation: { world },
+    run,
+    undone,
+  } = loss;
+  const { announcedAt = Infinity } = undone?.failover ?? {};
+  return (
+    world.sentinels.some(({ name }) => wasSilent(loss, name, announcedAt, announcedAt + firstHelloMs)) &&
+    world.conversions.some(({ name, at }) => name === run.node.name && at > Math.max(run.at, announcedAt))
+  );
+}
+
+/** Whether the leader was silent together with a candidate that was marked as down or disconnected. */
+function missesLeaderAndCandidate(loss: Loss): boolean {
+  const { run, next } = loss;
+  if (next?.failover?.leader.address.host !== next?.node.name || !followsFullWait(loss)) return false;
+  return [...run.down, ...run.disconnected].some((node) => node === next?.node);
+}
+
+/** Whether traffic had returned from an early move to a candidate that is down. The resolver then ignores its failover. */
+function followsAbandonedCandidate({ simulation: { movedAt }, run, next }: Loss): boolean {
+  if (next?.failover?.master !== run.node.name || !run.down.includes(next.node)) return false;
+  return movedAt.some((at) => at > next.at && at < run.at);
+}
+
+const staleDemotion: Exception = {
+  row: 'a sentinel that has missed a failover',
+  allows: precedesStaleDemotion,
+};
+
+export const silentHostExceptions: Exceptions = {
+  plain: [
+    staleDemotion,
+    undonePromotion,
+    replicationLag,
+    { row: 'If the master crashes or hangs', allows: (loss) => loss.isUnreplicated && precedesCrash(loss) },
+    { row: 'The resolver is connected to the leader', allows: missesSelection },
+    { row: 'It returns to the old master when such a hold expires', allows: followsFullWait },
+  ],
+  durable: [
+    staleDemotion,
+    { row: 'a replica that has just returned', allows: hasReturningReplica },
+    { row: 'Once the candidate is marked as down', allows: missesLeaderAndCandidate },
+    { row: 'does not wait for a replica that is down', allows: followsAbandonedCandidate },
+  ],
+};
