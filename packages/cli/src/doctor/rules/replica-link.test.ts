@@ -16,3 +16,14 @@ test.each([
   );
   expect(runRules(snapshot, [replicaLink])[0]?.todo).toMatch(advice);
 });
+
+test.each([
+  [0, /^Check the replica's log.*masterauth/],
+  [3, /^Upgrade/],
+])('the advice for an older replica after %i full synchronizations', (count, advice) => {
+  const master = { info: info('10.0.0.1', { sync_full: count }) };
+  const snapshot = healthySnapshot(
+    nodes({ '10.0.0.1': master, '10.0.0.2': { info: info('10.0.0.2', older) } }),
+  );
+  expect(runRules(snapshot, [replicaLink])[0]?.todo).toMatch(advice);
+});

@@ -49,9 +49,11 @@ const commonCauses =
 
 function linkAdvice(disconnected: readonly NodeSnapshot[], master: NodeSnapshot | undefined): string {
   const older = disconnected.filter((node) => master && !canRead(node, master));
-  if (!master || older.length === 0) return `Check the replica's log. ${commonCauses}`;
+  // A replica with a wrong password never gets as far as a full synchronization.
+  if (!master || older.length === 0 || master.info.get('sync_full') === '0')
+    return `Check the replica's log. ${commonCauses}`;
   const names = older.map((node) => `${formatAddress(node.address)} (${versionOf(node)})`);
-  const upgrade = `Upgrade ${list(names)} now: a replica that cannot read the snapshot of the master (${versionOf(master)}) never synchronizes.`;
+  const upgrade = `Upgrade ${list(names)} now: a replica that cannot read the snapshot of the master (${versionOf(master)}) never synchronizes. Before you restart it, check that its configuration names this master.`;
   const others = disconnected.filter((node) => !older.includes(node));
   return others.length === 0
     ? `${upgrade} The replica's log shows whether there is another cause.`
