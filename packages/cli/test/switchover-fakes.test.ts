@@ -5,7 +5,7 @@ import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
 import { demote } from '../src/switchover/demotion.ts';
 import { describeFullSync } from '../src/switchover/full-sync.ts';
 import { restoreSettings } from '../src/switchover/overrides.ts';
-import { abortFailover, awaitPromotion, requestFailover } from '../src/switchover/promotion.ts';
+import { abortFailover, awaitPromotion, requestFailover, rollback } from '../src/switchover/promotion.ts';
 import { assertNoRestart } from '../src/switchover/restart.ts';
 import { assertHasEveryWrite } from '../src/switchover/unplanned-promotion.ts';
 import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
@@ -83,6 +83,12 @@ describe("the abort of a switchover's own failover", () => {
     fakes.context.progress.promotedAt = performance.now();
     expect(await abortFailover(fakes.context)).toMatch('no failover is in progress');
     expect(fakes.wasSent('SENTINEL RESET')).toBe(true);
+  });
+
+  it('says that undoing the promotion discards writes', async () => {
+    await using fakes = await startFakes();
+    fakes.candidate.reply('replicaof', '+OK\r\n');
+    expect(await rollback(fakes.context)).toContain('discards any writes');
   });
 
   it('fails if the leader cannot be queried, unless another sentinel reports a promotion', async () => {

@@ -153,5 +153,6 @@ const cleanupHints: Readonly<Partial<Record<Action, (from: string, to: string) =
   restore: () => 'A temporary setting was not restored.',
   'call-off': (from, to) =>
     `The failover to ${to} can still complete, and discard the writes that ${from} accepts until then; run SENTINEL RESET with the master's name on the leading sentinel to prevent that.`,
-  'take-back': (from, to) => `${to} may still be a master; the sentinels will make it a replica of ${from}.`,
+  'take-back': (from, to) =>
+    `${to} may still be a master; the sentinels will make it a replica of ${from}, which discards any writes that it has accepted.`,
 };
