@@ -13,7 +13,7 @@ import {
 
 /*
  * The losses that the manual allows if one silent host is the only fault. The general exceptions must cover sequences of
- * faults, so they would excuse a hold that ends after 1.5 s, and every write to a master whose host has just returned.
+ * faults, so they would allow a hold that ends after 1.5 s, and every write to a master whose host has just returned.
  */
 
 /** The leader sends a hello message at its first tick after the announcement. */

@@ -66,7 +66,7 @@ export function* silentHostScript(simulation: Simulation, history: SilentHostHis
   for (const writer of simulation.writers) writer.denseUntil = world.clock.now + denseWritesMs;
   yield history.faultMs;
   world.clearFaults();
-  // An operator who intervened before Sentinel's timeouts would excuse every loss.
+  // If an operator intervened before Sentinel's timeouts, no loss would be judged.
   yield* simulation.until(() => world.agreedMaster() !== undefined, 3 * world.timings.failoverTimeoutMs);
   yield* simulation.finish(() => world.agreedMaster());
 }
