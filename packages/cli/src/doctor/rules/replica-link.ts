@@ -1,4 +1,5 @@
 import { formatAddress } from '@switchmaster/core';
+import { isSynchronized } from '../../replica-rows.ts';
 import { masterState } from '../master-state.ts';
 import { isMasterOutdated, replicasAheadOfMaster } from '../replication-history.ts';
 import { outdatedMasterAdvice } from '../recovery/outdated-master.ts';
@@ -49,8 +50,7 @@ const commonCauses =
 
 function linkAdvice(disconnected: readonly NodeSnapshot[], master: NodeSnapshot | undefined): string {
   const older = disconnected.filter((node) => master && !canRead(node, master));
-  // A replica with a wrong password never gets as far as a full synchronization.
-  if (!master || older.length === 0 || master.info.get('sync_full') === '0')
+  if (!master || older.length === 0 || !servesFullSync(master))
     return `Check the replica's log. ${commonCauses}`;
   const names = older.map((node) => `${formatAddress(node.address)} (${versionOf(node)})`);
   const upgrade = `Upgrade ${list(names)} now: a replica that cannot read the snapshot of the master (${versionOf(master)}) never synchronizes. Before you restart it, check that its configuration names this master.`;
@@ -58,6 +58,16 @@ function linkAdvice(disconnected: readonly NodeSnapshot[], master: NodeSnapshot 
   return others.length === 0
     ? `${upgrade} The replica's log shows whether there is another cause.`
     : `${upgrade} Check the log of ${list(addressesOf(others))}. ${commonCauses}`;
+}
+
+/**
+ * A replica with a wrong password never gets as far as a full synchronization. One that cannot read the snapshot is not
+ * listed between its attempts, but the master counts each of them.
+ */
+function servesFullSync({ replicas, info }: NodeSnapshot): boolean {
+  return (
+    replicas.some((row) => !isSynchronized(row, info)) || Number(info.get('sync_full')) > replicas.length
+  );
 }
 
 function newerThanMaster(snapshot: Snapshot, ahead: readonly NodeSnapshot[]): Finding {
