@@ -105,5 +105,21 @@ test('createSentinel() has the methods of a sentinel object and of a client', as
 
 test('createSentinel() takes the failover options', () => {
   type Options = Parameters<typeof createSentinel | typeof createPlainSentinel>[0];
-  expectTypeOf<Pick<Options, keyof FailoverOptions>>().toEqualTypeOf<FailoverOptions>();
+  expectTypeOf<Pick<Options, keyof FailoverOptions>>().toEqualTypeOf<{
+    readonly switchOn?: FailoverOptions['switchOn'] | (string & {});
+    readonly hold?: FailoverOptions['hold'] | true;
+    readonly onMinority?: FailoverOptions['onMinority'] | (string & {});
+    readonly discoveryTimeoutMs?: number | undefined;
+  }>();
+});
+
+test('createSentinel() takes them from a variable without `as const`', () => {
+  const options = {
+    name: 'mymaster',
+    sentinelRootNodes: [],
+    switchOn: 'announcement',
+    hold: false,
+    onMinority: 'hold',
+  };
+  expectTypeOf(createSentinel(options)).toHaveProperty('acquire');
 });

@@ -1,9 +1,10 @@
 import { SwitchmasterError, type NodeAddress, type ResolverOptions } from '@switchmaster/core';
-import { failoverOptionNames, pickFailoverOptions, type FailoverOptions } from '@switchmaster/core/internal';
+import { failoverOptionNames, pickFailoverOptions } from '@switchmaster/core/internal';
 import { ClientIdentity, isStreaming, type CredentialOptions } from '../credentials.ts';
+import type { SentinelFailoverOptions } from './failover-options.ts';
 
 /** The options of node-redis' `createSentinel()` that this package reads. All others go to the clients unchanged. */
-export interface SentinelOptions extends FailoverOptions {
+export interface SentinelOptions extends SentinelFailoverOptions {
   readonly name: string;
   readonly sentinelRootNodes: readonly NodeAddress[];
   readonly nodeClientOptions?: ServerClientOptions | undefined;
