@@ -1,7 +1,6 @@
 import { eventually } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { isPromotionExpected } from '../src/event-loop/event-loop-lag.ts';
-import { untilClockIsQuiet } from './quiet-clock.ts';
 import { assertNoLeaks, at, fastResolver, startFakes, within } from './support.ts';
 
 assertNoLeaks();
@@ -11,7 +10,8 @@ test("a leader's event makes the process expect a promotion", async () => {
   await using fakes = await startFakes({ sentinels: 1 });
   await using resolver = fastResolver({ sentinels: fakes.addresses });
   await resolver.master(within(20_000));
-  await untilClockIsQuiet();
+  // A failover in an earlier test file must not count.
+  await eventually(() => expect(isPromotionExpected()).toBe(false));
   let wasExpected = false;
   // The expectation is short, so it is read in the same iteration of the event loop.
   resolver.on('hold', () => queueMicrotask(() => (wasExpected ||= isPromotionExpected())));
