@@ -3,7 +3,9 @@ import { parseExamples, runExample } from '@switchmaster/test-support/readme';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
-const examples = parseExamples(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
+const readme = await readFile(new URL('../README.md', import.meta.url), 'utf8');
+// That recipe leaves its clients open. `socket-io-recipe.slow.test.ts` runs it.
+const examples = parseExamples(readme).filter(({ heading }) => heading !== 'socket.io');
 
 describe('the examples of the README run', () => {
   let cluster: Cluster;
