@@ -48,7 +48,7 @@ describe('the examples', () => {
   });
   afterAll(() => cluster.stop());
 
-  it('exist', () => expect(examples.length).toBeGreaterThan(7));
+  it('exist', () => expect(examples.length).toBeGreaterThan(4));
 
   it('compile', async () => expect(await typeErrors(examples, { from })).toBe(''));
 

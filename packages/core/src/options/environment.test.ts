@@ -368,9 +368,9 @@ describe('optionsFromEnv()', () => {
   it('reads exactly the variables listed in docs/options.md', async () => {
     const page = await readFile(new URL('../../../../docs/options.md', import.meta.url), 'utf8');
     const [, section = ''] = page.split('### From the environment');
-    const named = [...(section.split('```')[0]?.matchAll(/`((?:SWITCHMASTER|REDIS)_\w+)`/g) ?? [])].map(
-      ([, name]) => name,
-    );
+    const named = [
+      ...(section.split('If variables conflict')[0]?.matchAll(/`((?:SWITCHMASTER|REDIS)_\w+)`/g) ?? []),
+    ].map(([, name]) => name);
     const certificates = /_(CA|CERT|KEY|SERVERNAME)$/;
     const read = keys.flatMap((key) => envVarNamesFor(key)).filter((name) => !certificates.test(name));
     expect(new Set(named.filter((name = '') => !certificates.test(name)))).toEqual(new Set(read));
