@@ -7,6 +7,7 @@ import { catchUp, pause, resume } from './pause.ts';
 import { applyOverrides, restoreSettings } from './overrides.ts';
 import { awaitPromotion, abortFailover, failOver, type Promoted, rollback } from './promotion.ts';
 import type { SwitchoverContext } from './context.ts';
+import { describeTakeover } from './takeover.ts';
 import { verify } from './verification.ts';
 
 export interface StepResult extends Attempt {
@@ -66,7 +67,10 @@ export async function runSwitchover(
 
 async function attempt(action: Action, context: SwitchoverContext, signal: AbortSignal): Promise<StepResult> {
   const startedAt = performance.now();
-  const ended = (outcome: Outcome, detail: string): StepResult => {
+  const wasTakenOver = describeTakeover(context) !== undefined;
+  const ended = (outcome: Outcome, result: string): StepResult => {
+    const takeover = wasTakenOver ? undefined : describeTakeover(context);
+    const detail = takeover === undefined ? result : `${takeover}; ${result}`;
     return { action, outcome, detail, tookMs: Math.round(performance.now() - startedAt) };
   };
   try {
