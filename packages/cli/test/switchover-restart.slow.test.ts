@@ -64,6 +64,11 @@ describe.concurrent('a switchover fails if the new master', () => {
     const promoted = cluster.nodes.find(({ address }) => later.includes(address));
     await eventually(async () => expect(await promoted?.command('INFO')).toContain('master_link_status:up'));
     await runPrintedCommands(cluster, later);
+    // If the other replica followed the new master before the restart, it is ahead until it reconnects, and repair refuses.
+    for (const node of cluster.nodes)
+      await eventually(async () =>
+        expect(await node.command('INFO')).not.toContain('master_link_status:down'),
+      );
     const { stdout } = await cli(['repair', '--yes', ...flagsOf(cluster)]);
     expect(stdout).toContain('Repaired');
     await cluster.settled();
