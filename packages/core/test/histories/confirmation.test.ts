@@ -3,12 +3,14 @@ import type { NodeAddress } from '../../src/address.ts';
 import { nextHoldAt } from '../../src/topology/holds/hold-causes.ts';
 import { confirmedThrough } from '../../src/topology/loss/confirmation.ts';
 import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
+import type { ReportedReplica } from '../../src/topology/replies/sentinel-messages.ts';
 import {
   A,
   B,
   C,
   aborted,
   isDown,
+  deadReplicas,
   inSync,
   isRefused,
   letter,
@@ -28,9 +30,11 @@ import {
 const confirms: ObservationAt = () => ({ type: 'confirms-by-offsets' });
 const reached = (replica: NodeAddress, offset: number): ObservationAt =>
   reportsHistory(replica, 'a', offset, { of: A });
+const listing = (replicas: readonly ReportedReplica[]): ObservationAt[] =>
+  threeSentinels.map((one) => reports(one, A, 1, { replicas }));
 const begun: History = [
   ...settled,
-  [10, ...threeSentinels.map((one) => reports(one, A, 1, { replicas: [listed(B), listed(C)] }))],
+  [10, ...listing([listed(B), listed(C)])],
   [100, publishes('s1', { kind: 'begun' })],
 ];
 /** The master's offset is 10 times the time of the poll, from 101 to 110. */
@@ -61,6 +65,11 @@ test.each<[string, ObservationAt[], number]>([
     'a replica with port 0 cannot be promoted',
     [reached(B, 1100), reached(C, 1100), lists(A, B, C, { host: '', port: 0 })],
     120,
+  ],
+  [
+    'replicas that are down do not count towards the polling limit',
+    [...listing([...deadReplicas, listed(B), listed(C)]), reached(B, 1100), reached(C, 1025)],
+    102,
   ],
   ['without INFO, the time alone decides', [isRefused('node', 'INFO replication')], Infinity],
   ['after the selection, only the candidate counts', [stage('s1', 'selected', B), reached(B, 1100)], 110],

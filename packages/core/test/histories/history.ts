@@ -216,6 +216,10 @@ export const listed = (address: NodeAddress, fields: Partial<ReportedReplica> = 
   ...{ ...address, healthy: true, masterLinkDownMs: 0, offset: 0, lagBytes: 0, priority: 100 },
   ...fields,
 });
+/** What the sentinels list after many pods have changed their addresses. */
+export const deadReplicas: readonly ReportedReplica[] = Array.from({ length: 30 }, (_, i) =>
+  listed(node(100 + i), { healthy: false, isDown: true }),
+);
 /** A reply to a poll that was sent at `askedAt`, for example before a stall. */
 export const polledAt =
   (askedAt: number, reply: ObservationAt): ObservationAt =>

@@ -3,6 +3,7 @@ import { addressKey, type NodeAddress } from '../../src/address.ts';
 import { nextTimeout } from '../../src/topology/decisions.ts';
 import type { ReportedReplica } from '../../src/topology/replies/sentinel-messages.ts';
 import { pollTargets } from '../../src/topology/polling/poll-targets.ts';
+import { replicasOf } from '../../src/topology/replicas/replicas.ts';
 import type { Topology } from '../../src/topology/state/topology.ts';
 import {
   A,
@@ -20,6 +21,8 @@ import {
   isRefused,
   isReplicaOf,
   isDown,
+  deadReplicas,
+  readFrom,
   suspect,
   type History,
   settled,
@@ -127,6 +130,21 @@ describe('the poll targets', () => {
   ])('%s', (_, history, expected) => {
     const { end } = runHistory(history);
     expect(rates(end, history.at(-1)?.[0] ?? 0)).toBe(expected);
+  });
+
+  test.each([
+    ['if the sentinels send no events', isRefused('sentinel', 'SUBSCRIBE')],
+    ['while a reader waits for a replica', readFrom(A)],
+  ])('running replicas are polled before those that are down, %s', (_, cause) => {
+    const replicas = [...deadReplicas, replicaAt(B), replicaAt(C)];
+    const listing = threeSentinels.map((one) => reports(one, A, 1, { replicas }));
+    const { end } = runHistory([...settled, [100, ...listing, cause]]);
+    expect(
+      pollTargets(end, 100)
+        .map(({ address }) => letter(address))
+        .join(''),
+    ).toBe('ABC------');
+    expect(replicasOf(end).map(addressKey)).toEqual(replicas.map(addressKey));
   });
 
   test('roles of nodes that are no longer polled are removed', () => {

@@ -47,9 +47,15 @@ export function watchedReplicas(topology: Topology, now: number): Replica[] {
   const isMissing = (view: SentinelView): boolean =>
     !isReachable(view) && !(isEarly && isAwaited(topology, view));
   const missesEvents = lacksPubSub(topology) || voters(topology.sentinels).some(isMissing);
-  return missesEvents && !topology.settings.standalone
-    ? replicasOf(topology).slice(0, maxPolledReplicas)
-    : [];
+  return missesEvents && !topology.settings.standalone ? replicasToPoll(topology) : [];
+}
+
+/** The first {@link maxPolledReplicas} replicas. Those that are down come last, because sentinels never forget one. */
+export function replicasToPoll(topology: Topology): Replica[] {
+  const rank = (replica: Replica): number => Number(isReportedDown(topology, replica));
+  return replicasOf(topology)
+    .toSorted((a, b) => rank(a) - rank(b))
+    .slice(0, maxPolledReplicas);
 }
 
 /** Whether a sentinel's first reply is pending, and the other sentinels do not report it as unresponsive. */
