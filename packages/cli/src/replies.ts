@@ -50,9 +50,15 @@ export function toNumber(text: string | undefined): number | undefined {
   return Number.isFinite(number) ? number : undefined;
 }
 
+/** The fields of `CLIENT LIST` that are used. A server can list 100,000 connections, with over 30 fields each. */
+const clientFields = /(?:^| )(id|name|flags|cmd|user)=(\S*)/g;
+
 /** Parses `CLIENT LIST` into one row per connection. */
 export function clientRows(clients: Reply): Row[] {
   if (typeof clients !== 'string') return [];
   const lines = clients.split('\n').filter((line) => line !== '');
-  return lines.map((line) => parseFields(line.replaceAll(' ', ',')));
+  return lines.map(
+    (line) =>
+      new Map(Array.from(line.matchAll(clientFields), ([, field = '', value = '']) => [field, value])),
+  );
 }

@@ -2,7 +2,7 @@ import { createServers } from '@switchmaster/core';
 import { type FakeNode, type FakeSentinel, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ReconnectingConnection } from '../src/reconnecting-connection.ts';
-import { findings, assertNoLeaks, ofRule } from './doctor-support.ts';
+import { findings, assertNoLeaks, longTimeoutFlag, ofRule } from './doctor-support.ts';
 import { runProgram } from './program.ts';
 
 assertNoLeaks();
@@ -93,6 +93,13 @@ it('a hung sentinel is dialled once, however many masters there are', async () =
   const { stdout } = await runProgram(['doctor', '--json', '-s', sentinels, '--timeout-ms', '1000']);
   expect(JSON.parse(stdout)).toMatchObject({ masters: [...names, 'mymaster'].map((name) => ({ name })) });
   expect(hung.accepted).toBe(1);
+});
+
+it("a sentinel's CLIENT LIST is read once, however many masters there are", async () => {
+  await using shared = await startFakeSentinel({ master });
+  for (const name of ['a', 'b', 'c']) shared.monitor(name, { master });
+  await runProgram(['doctor', '--json', '-p', String(shared.port), longTimeoutFlag]);
+  expect(shared.received.filter(({ text }) => text === 'CLIENT LIST')).toHaveLength(1);
 });
 
 it('a sentinel that cannot save its config file says so', async () => {

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { expectNoLeaks, snapshotHandles, type Cluster, type HandleCounts } from '@switchmaster/testing';
 import { afterAll, beforeAll } from 'vitest';
 import type { ConnectionOptions } from '../src/connection-options.ts';
@@ -38,6 +39,7 @@ export function optionsFor(
 
 export async function takeSnapshot(options: ConnectionOptions): Promise<Snapshot> {
   const { signal } = new AbortController();
+  setMaxListeners(0, signal);
   using deployment = await openDeployment(options, signal);
   return await collectSnapshot(deployment, signal);
 }

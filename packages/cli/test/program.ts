@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { Readable } from 'node:stream';
 import { initialState, type Context } from '../src/context.ts';
 import type { ExitCode } from '../src/exit-code.ts';
@@ -22,6 +23,8 @@ export function aContext(more: Partial<Context> = {}): { context: Context; writt
     ...initialState,
     ...more,
   };
+  // As in `bin.ts`.
+  setMaxListeners(0, context.signal);
   return { context, written };
 }
 

@@ -1,6 +1,7 @@
 import { addressKey, type NodeAddress, sameAddress } from '@switchmaster/core';
 import { type Deployment, type Member, openMember } from '../deployment.ts';
 import { toAddress } from '../replies.ts';
+import { type ClientList, type ClientListReader, readClientList } from './client-list.ts';
 import { queryNode } from './query-node.ts';
 import { querySentinel } from './query-sentinel.ts';
 import {
@@ -13,22 +14,27 @@ import {
 import { toConnectionFailure } from './connection-failure.ts';
 import { queryUsers } from './users.ts';
 
-/**
- * Queries all servers concurrently, and records which ones fail.
- *
- * @param extraNodes Nodes of this deployment that the sentinels may no longer list.
- */
+interface CollectOptions {
+  /** Nodes of this deployment that the sentinels may no longer list. */
+  readonly extraNodes?: readonly NodeAddress[];
+  readonly clientListReader?: ClientListReader;
+}
+
+type ReadClients = (member: Member) => Promise<ClientList>;
+
+/** Queries all servers concurrently, and records which ones fail. */
 export async function collectSnapshot(
   deployment: Deployment,
   signal: AbortSignal,
-  extraNodes: readonly NodeAddress[] = [],
+  { extraNodes = [], clientListReader = readClientList }: CollectOptions = {},
 ): Promise<Snapshot> {
-  const { name } = deployment;
+  const { name, servers } = deployment;
+  const readClients: ReadClients = (member) => clientListReader(servers, member, signal);
   const [sentinels, nodes] = await Promise.all([
-    Promise.all(deployment.sentinels.map((member) => querySentinel(member, name))),
-    queryNodes(deployment.nodes),
+    Promise.all(deployment.sentinels.map((member) => querySentinel(member, name, readClients))),
+    queryNodes(deployment.nodes, readClients),
   ]);
-  const unmonitored = await queryUnmonitored(nodes, extraNodes, deployment, signal);
+  const unmonitored = await queryUnmonitored(nodes, extraNodes, deployment, readClients, signal);
   const snapshot: Snapshot = { name, at: Date.now(), sentinels, nodes, unmonitored };
   return {
     ...snapshot,
@@ -40,8 +46,8 @@ export async function collectSnapshot(
  * Queries the nodes in two rounds. The first collects the ACL users that are connected to any node. The second reads
  * the ACL entries of those users from every node.
  */
-async function queryNodes(members: readonly Member[]): Promise<NodeSnapshot[]> {
-  const nodes = await Promise.all(members.map((member) => queryNode(member)));
+async function queryNodes(members: readonly Member[], readClients: ReadClients): Promise<NodeSnapshot[]> {
+  const nodes = await Promise.all(members.map((member) => queryNode(member, readClients)));
   const names = [...new Set(nodes.flatMap(({ clientUsers }) => clientUsers))];
   const users = await Promise.all(members.map((member) => queryUsers(member, names)));
   return nodes.map((node, i) => ({ ...node, users: users[i] ?? node.users }));
@@ -54,6 +60,7 @@ async function queryUnmonitored(
   nodes: readonly NodeSnapshot[],
   extraNodes: readonly NodeAddress[],
   { servers }: Deployment,
+  readClients: ReadClients,
   signal: AbortSignal,
 ): Promise<NodeSnapshot[]> {
   const known = new Set(nodes.map(({ address }) => addressKey(address)));
@@ -67,7 +74,7 @@ async function queryUnmonitored(
       unknown.map(async ([, address]) => {
         const member = await openMember(servers, 'node', address, signal);
         using _ = member.connection;
-        return await queryNode(member);
+        return await queryNode(member, readClients);
       }),
     );
     // Nodes may refer to each other by addresses that are unreachable from here.

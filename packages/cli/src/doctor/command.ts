@@ -23,6 +23,7 @@ import { wrap } from '../wrap.ts';
 import { rules } from './rules/index.ts';
 import { shellLines } from './shell.ts';
 import { sortSnapshot } from './snapshot.ts';
+import { type ClientListReader, sharedClientListReader } from './client-list.ts';
 import { collectSnapshot } from './collect.ts';
 import { withoutPeriod } from './format.ts';
 import { requiringEvidence, uncheckedGuardRights } from './unchecked.ts';
@@ -34,6 +35,12 @@ interface DoctorOptions {
   readonly guard?: boolean;
   readonly node?: readonly NodeAddress[];
   readonly json?: boolean;
+}
+
+/** What the checks of several masters share. */
+interface SharedQueries {
+  readonly timedOut: TimedOutServers;
+  readonly clientListReader: ClientListReader;
 }
 
 /** How many masters are checked at a time. */
@@ -89,10 +96,11 @@ export function registerDoctor(program: Command, context: Context): void {
         'NAME_UNKNOWN',
         'The sentinels monitor no master, so no rule could be checked.',
       );
+    const shared: SharedQueries = { timedOut, clientListReader: sharedClientListReader() };
     const all: MasterReport[] = [];
     for (let i = 0; i < connections.length; i += concurrency) {
       const batch = connections.slice(i, i + concurrency);
-      all.push(...(await Promise.all(batch.map((one) => diagnoseMaster(one, options, context, timedOut)))));
+      all.push(...(await Promise.all(batch.map((one) => diagnoseMaster(one, options, context, shared)))));
     }
     const [only] = all;
     const [connection] = connections;
@@ -115,11 +123,13 @@ async function diagnoseMaster(
   connection: ConnectionOptions,
   options: DoctorOptions,
   { signal }: Context,
-  timedOut: TimedOutServers,
+  { timedOut, clientListReader }: SharedQueries,
 ): Promise<MasterReport> {
   const { guard, node = [] } = options;
   using deployment = await openDeployment(connection, signal, timedOut);
-  const snapshot = sortSnapshot(await collectSnapshot(deployment, signal, node));
+  const snapshot = sortSnapshot(
+    await collectSnapshot(deployment, signal, { extraNodes: node, clientListReader }),
+  );
   signal.throwIfAborted();
   const guardFindings =
     guard === true ? [...(await checkGuardPermissions(deployment)), ...checkGuardReadiness(snapshot)] : [];

@@ -1,5 +1,5 @@
 import { ReplyError, type Reply } from '@switchmaster/core';
-import { type Row, toRow, clientRows } from '../replies.ts';
+import { type Row, toRow } from '../replies.ts';
 import type { QueryRunner } from './query-runner.ts';
 import type { MissingPermission } from './snapshot.ts';
 
@@ -39,12 +39,12 @@ const probes: Readonly<Record<MissingPermission['purpose'], readonly Probe[]>> =
  */
 export async function missingPermissionsAtNode(
   queries: QueryRunner,
-  clients: Reply,
+  sentinelUsers: readonly string[],
   config: Row,
 ): Promise<MissingPermission[]> {
   const replica = config.get('masteruser') || 'default';
   const found = [
-    ...sentinelUsers(clients).map((user) => probeUser(queries, user, 'sentinels')),
+    ...sentinelUsers.map((user) => probeUser(queries, user, 'sentinels')),
     probeUser(queries, replica, 'replication'),
   ];
   return (await Promise.all(found)).flat();
@@ -53,9 +53,9 @@ export async function missingPermissionsAtNode(
 /** Checks the ACL users that other sentinels log in as. */
 export async function missingPermissionsAtSentinel(
   queries: QueryRunner,
-  clients: Reply,
+  sentinelUsers: readonly string[],
 ): Promise<MissingPermission[]> {
-  const found = sentinelUsers(clients).map((user) => probeUser(queries, user, 'peers'));
+  const found = sentinelUsers.map((user) => probeUser(queries, user, 'peers'));
   return (await Promise.all(found)).flat();
 }
 
@@ -103,12 +103,6 @@ function aclRulesFor(command: Probe, label: string, reply: Reply, hasHelloChanne
 function allowsHelloChannel(description: Reply): boolean {
   const channels = toRow(description).get('channels') ?? '';
   return channels.split(' ').some((one) => one === '&*' || one === '*' || one === `&${hello}`);
-}
-
-/** The users that sentinels are logged in as. Sentinels give their connections a recognizable name. */
-export function sentinelUsers(clients: Reply): string[] {
-  const rows = clientRows(clients).filter((row) => /^sentinel-[0-9a-f]{8}-cmd$/.test(row.get('name') ?? ''));
-  return [...new Set(rows.flatMap((row) => row.get('user') ?? []))];
 }
 
 function commandName([name, second = '']: Probe): string {

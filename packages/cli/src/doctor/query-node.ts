@@ -1,11 +1,11 @@
 import { type Reply, ReplyError } from '@switchmaster/core';
 import type { Member } from '../deployment.ts';
 import { parseReplicaRows } from '../replica-rows.ts';
-import { clientRows, parseInfo, type Row, toAddress, toRow, toStrings } from '../replies.ts';
+import { parseInfo, type Row, toAddress, toRow, toStrings } from '../replies.ts';
+import { type ClientList, emptyClientList } from './client-list.ts';
 import { certificateOf, QueryRunner } from './query-runner.ts';
-import { missingPermissionsAtNode, sentinelUsers } from './missing-permissions.ts';
+import { missingPermissionsAtNode } from './missing-permissions.ts';
 import type { NodeSnapshot } from './snapshot.ts';
-import { usersOf } from './users.ts';
 
 const parameters = [
   'aclfile',
@@ -34,26 +34,30 @@ const parameters = [
 ] as const;
 
 /** Collects everything that the rules need from one node. */
-export async function queryNode(member: Member): Promise<NodeSnapshot> {
+export async function queryNode(
+  member: Member,
+  readClients: (member: Member) => Promise<ClientList>,
+): Promise<NodeSnapshot> {
   const queries = new QueryRunner(member);
-  const [ping, role, info, defaultUser, clients, commandInfo, masterAuth, ...settings] = await queries.run([
+  const [ping, role, info, defaultUser, commandInfo, masterAuth, ...settings] = await queries.run([
     ['PING'],
     ['ROLE'],
     ['INFO'],
     ['ACL', 'GETUSER', 'default'],
-    ['CLIENT', 'LIST'],
     commandInfoQuery,
     ['CONFIG', 'GET', 'masterauth'],
     ...parameters.map((parameter) => ['CONFIG', 'GET', parameter] as const),
   ]);
   const fields = parseInfo(info ?? null);
   const config: Row = new Map(settings.flatMap((setting) => [...toRow(setting)]));
-  const missingPermissions = await missingPermissionsAtNode(queries, clients ?? null, config);
+  const clients = queries.failure ? emptyClientList : await readClients(member);
+  const missingPermissions = await missingPermissionsAtNode(queries, clients.sentinelUsers, config);
   return {
     kind: 'node',
     address: member.address,
     failure: queries.failure,
-    deniedCommands: [...new Set(queries.deniedCommands)],
+    deniedCommands: [...new Set([...queries.deniedCommands, ...clients.deniedCommands])],
+    clientListFailure: clients.failure,
     certificate: certificateOf(member),
     info: fields,
     config,
@@ -63,11 +67,11 @@ export async function queryNode(member: Member): Promise<NodeSnapshot> {
     allowsAnonymous: allowsAnonymous(defaultUser ?? null),
     missingPermissions,
     renamed: parseRenamed(commandInfo ?? null),
-    sentinelUsers: sentinelUsers(clients ?? null),
-    clientUsers: usersOf(clients ?? null),
+    sentinelUsers: clients.sentinelUsers,
+    clientUsers: clients.users,
     users: new Map(),
     pingError: ping instanceof ReplyError ? ping.code : undefined,
-    writesPaused: areWritesPaused(fields, clients ?? null),
+    writesPaused: areWritesPaused(fields, clients),
   };
 }
 
@@ -85,10 +89,9 @@ function roleOf(role: Reply, info: Row): Pick<NodeSnapshot, 'role' | 'replicates
  * Whether `CLIENT PAUSE` blocks writes. Only Valkey 8.1 and later report this in `INFO`. On other servers, a pause is
  * detected by a sentinel's blocked `PUBLISH` in `CLIENT LIST`, which appears within 2 s.
  */
-function areWritesPaused(info: Row, clients: Reply): boolean {
+function areWritesPaused(info: Row, { hasBlockedPublish }: ClientList): boolean {
   const actions = info.get('paused_actions');
-  if (actions !== undefined) return actions !== 'none';
-  return clientRows(clients).some((row) => row.get('cmd') === 'publish' && row.get('flags')?.includes('b'));
+  return actions === undefined ? hasBlockedPublish : actions !== 'none';
 }
 
 /** Whether `masterauth` is set. Returns only a boolean, to keep the password out of the snapshot. */

@@ -1,15 +1,20 @@
 import { ReplyError, type Reply } from '@switchmaster/core';
 import { query, type Member } from '../deployment.ts';
 import { parseInfo, toAddress, toRow, toRows, toStrings } from '../replies.ts';
+import { type ClientList, emptyClientList } from './client-list.ts';
 import { allowsAnonymous } from './query-node.ts';
 import { certificateOf, QueryRunner } from './query-runner.ts';
 import { missingPermissionsAtSentinel } from './missing-permissions.ts';
 import type { SentinelSnapshot } from './snapshot.ts';
 
 /** Collects everything that the rules need from one sentinel. */
-export async function querySentinel(member: Member, name: string): Promise<SentinelSnapshot> {
+export async function querySentinel(
+  member: Member,
+  name: string,
+  readClients: (member: Member) => Promise<ClientList>,
+): Promise<SentinelSnapshot> {
   const queries = new QueryRunner(member);
-  const [id, info, address, master, replicas, peers, quorum, clients] = await queries.run([
+  const [id, info, address, master, replicas, peers, quorum] = await queries.run([
     ['SENTINEL', 'MYID'],
     ['INFO'],
     ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name],
@@ -17,9 +22,9 @@ export async function querySentinel(member: Member, name: string): Promise<Senti
     ['SENTINEL', 'REPLICAS', name],
     ['SENTINEL', 'SENTINELS', name],
     ['SENTINEL', 'CKQUORUM', name],
-    ['CLIENT', 'LIST'],
   ]);
-  const missingPermissions = await missingPermissionsAtSentinel(queries, clients ?? null);
+  const clients = queries.failure ? emptyClientList : await readClients(member);
+  const missingPermissions = await missingPermissionsAtSentinel(queries, clients.sentinelUsers);
   // No rule needs this, so a denial is not reported.
   const defaultUser =
     member.connection && !queries.failure
@@ -30,7 +35,8 @@ export async function querySentinel(member: Member, name: string): Promise<Senti
     kind: 'sentinel',
     address: member.address,
     failure: queries.failure,
-    deniedCommands: queries.deniedCommands,
+    deniedCommands: [...queries.deniedCommands, ...clients.deniedCommands],
+    clientListFailure: clients.failure,
     certificate: certificateOf(member),
     missingPermissions,
     allowsAnonymous: allowsAnonymous(defaultUser),

@@ -43,6 +43,8 @@ interface ServerSnapshot extends Addressed {
   readonly info: Row;
   /** The doctor's own commands that failed with `NOPERM`. */
   readonly deniedCommands: readonly string[];
+  /** Why the reply to `CLIENT LIST` could not be read, although the server responds. */
+  readonly clientListFailure?: ConnectionFailure | undefined;
   readonly certificate: Certificate | undefined;
   readonly missingPermissions: readonly MissingPermission[];
   /** Whether the default user needs no password. */

@@ -1,13 +1,8 @@
 import { createHash } from 'node:crypto';
 import { ReplyError, type Reply } from '@switchmaster/core';
 import type { Member } from '../deployment.ts';
-import { type Row, clientRows } from '../replies.ts';
+import type { Row } from '../replies.ts';
 import { QueryRunner } from './query-runner.ts';
-
-/** The ACL users in `CLIENT LIST`. */
-export function usersOf(clients: Reply): string[] {
-  return [...new Set(clientRows(clients).flatMap((row) => row.get('user') ?? []))];
-}
 
 /** Fingerprints of those users that the node knows. Empty if `ACL GETUSER` is denied. */
 export async function queryUsers(member: Member, names: readonly string[]): Promise<Row> {

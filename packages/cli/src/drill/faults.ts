@@ -1,5 +1,5 @@
 import { formatAddress } from '@switchmaster/core';
-import { parseFields, toStrings } from '../replies.ts';
+import { clientRows } from '../replies.ts';
 import { requestFailover, unfinishedFailover } from './failover.ts';
 import { awaitReadiness } from './readiness.ts';
 import type { DrillContext, DrillTarget } from './target.ts';
@@ -48,8 +48,7 @@ export const faults: Readonly<Record<FaultName, Fault>> = {
 
 async function killOwnConnections({ servers, master, connectionName }: DrillTarget): Promise<void> {
   using node = await servers.connect('node', master);
-  const [list = ''] = toStrings([await node.request('CLIENT', 'LIST', 'TYPE', 'normal')]);
-  const rows = list.split('\n').map((line) => parseFields(line.trim().replaceAll(' ', ',')));
+  const rows = clientRows(await node.request('CLIENT', 'LIST', 'TYPE', 'normal'));
   const own = rows.filter((row) => row.get('name') === connectionName).flatMap((row) => row.get('id') ?? []);
   if (own.length === 0)
     throw new Error(

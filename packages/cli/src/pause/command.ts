@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Command, InvalidArgumentError } from 'commander';
 import { confirm, requireConsent } from '../confirm.ts';
@@ -134,6 +135,8 @@ async function resumeAfterWait(
   output: Output,
 ): Promise<ExitCode> {
   const uninterruptible = new AbortController().signal;
+  // Every connection adds a listener.
+  setMaxListeners(0, uninterruptible);
   using deployment = await openDeployment(connection, uninterruptible);
   const snapshot = await collectSnapshot(deployment, uninterruptible);
   if (!wasInterrupted || !pauseOf(snapshot) || isMasterUp(snapshot))

@@ -1,5 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addressKey, createServers, formatAddress, ReplyError, type Servers } from '@switchmaster/core';
+import {
+  addressKey,
+  createServers,
+  formatAddress,
+  isSwitchmasterError,
+  ReplyError,
+  type Servers,
+} from '@switchmaster/core';
 import type { Command } from 'commander';
 import { confirm, requireConsent } from '../confirm.ts';
 import {
@@ -169,7 +176,11 @@ async function runningSwitchover(servers: Servers, { address }: NodeSnapshot): P
   } catch (error) {
     // `CLIENT LIST` is optional, as it is for a switchover.
     if (error instanceof ReplyError) return undefined;
-    return `it is unknown whether a switchover is running (${(error as Error).message})`;
+    const reason = `it is unknown whether a switchover is running (${(error as Error).message})`;
+    // Waiting does not help if the reply is too large.
+    if (isSwitchmasterError(error) && error.code === 'PROTOCOL_ERROR')
+      throw new Error(reason, { cause: error });
+    return reason;
   }
 }
 

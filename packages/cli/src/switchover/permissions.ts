@@ -1,6 +1,6 @@
 import { ReplyError, type Servers } from '@switchmaster/core';
-import { sentinelUsers } from '../doctor/missing-permissions.ts';
-import { toStrings } from '../replies.ts';
+import { sentinelUsers } from '../doctor/client-list.ts';
+import { clientRows, toStrings } from '../replies.ts';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import type { Plan } from './plan.ts';
 
@@ -69,7 +69,7 @@ async function forbiddenAt(
   try {
     const [own = 'default'] = toStrings([await connection.request('ACL', 'WHOAMI')]);
     for (const command of commands) await check(own, 'the user', command);
-    const others = alsoSentinels ? sentinelUsers(await connection.request('CLIENT', 'LIST')) : [];
+    const others = alsoSentinels ? sentinelUsers(clientRows(await connection.request('CLIENT', 'LIST'))) : [];
     for (const user of others.filter((one) => one !== own))
       for (const command of sentinelCommands) await check(user, "the sentinels' user", command);
   } catch (error) {

@@ -1,13 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { NodeAddress } from '@switchmaster/core';
+import { type NodeAddress, sameAddress } from '@switchmaster/core';
 import type { ConnectionOptions } from '../connection-options.ts';
 import { openDeployment } from '../deployment.ts';
+import { type ClientListReader, readClientList, skipClientList } from '../doctor/client-list.ts';
 import { collectSnapshot } from '../doctor/collect.ts';
 import { type Headline, headlineOf } from '../doctor/headline.ts';
 import { wasSeenRecently } from '../doctor/master-state.ts';
-import { isUnresponsive, type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';
+import { isUnresponsive, masterOf, type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';
 import { clockMs } from './event.ts';
 import type { Feed } from './feed.ts';
+import { mayHavePausedWrites } from './paused-writes.ts';
 import type { HeadlineEvent } from './state.ts';
 
 const idleIntervalMs = 5000;
@@ -26,12 +28,27 @@ export interface Health {
   readonly downNodes: readonly NodeAddress[];
 }
 
-/** Queries all servers, as `doctor` does. */
+/** Queries all servers, as `doctor` does. `CLIENT LIST` would block a busy server, so it is only sent to confirm a pause. */
 export async function checkHealth(options: ConnectionOptions, signal: AbortSignal): Promise<Health> {
   using deployment = await openDeployment(options, signal);
-  const snapshot = sortSnapshot(await collectSnapshot(deployment, signal));
+  const collect = (clientListReader: ClientListReader): Promise<Snapshot> =>
+    collectSnapshot(deployment, signal, { clientListReader });
+  const first = await collect(skipClientList);
+  const snapshot = sortSnapshot(
+    mayHavePausedWrites(first) ? await collect(clientListOfMaster(first)) : first,
+  );
   const down = snapshot.nodes.filter((node) => isUnresponsive(node) && !wasSeenRecently(snapshot, node));
   return { headline: headlineOf(snapshot), snapshot, downNodes: down.map(({ address }) => address) };
+}
+
+function clientListOfMaster(snapshot: Snapshot): ClientListReader {
+  const master = masterOf(snapshot)?.address;
+  return (servers, member, signal) =>
+    (master && sameAddress(member.address, master) ? readClientList : skipClientList)(
+      servers,
+      member,
+      signal,
+    );
 }
 
 /** Repeats the health check until `signal` fires, more often while something is wrong. */

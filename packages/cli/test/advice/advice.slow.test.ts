@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasLoopbacks } from '@switchmaster/test-support/loopbacks';
@@ -47,9 +48,10 @@ describe.runIf(isRedis7OrLater && hasLoopbacks)("following the doctor's advice",
     found: Diagnosis[];
   }> => {
     const { signal } = new AbortController();
+    setMaxListeners(0, signal);
     using deployment = await openDeployment(optionsFor(cluster), signal);
     const extraNodes = needsNodeFlag ? cluster.nodes.map(({ host, port }) => ({ host, port })) : [];
-    const snapshot = sortSnapshot(await collectSnapshot(deployment, signal, extraNodes));
+    const snapshot = sortSnapshot(await collectSnapshot(deployment, signal, { extraNodes }));
     return { snapshot, found: runRules(snapshot) };
   };
 

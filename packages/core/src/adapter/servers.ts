@@ -1,14 +1,20 @@
 import type { PeerCertificate } from 'node:tls';
 import type { NodeAddress, ServerKind } from '../address.ts';
 import { keepProcessAlive } from '../clock.ts';
+import { isSwitchmasterError, SwitchmasterError, toSentence } from '../errors.ts';
 import { invalid } from '../validate.ts';
 import { openNode } from '../nodes/node.ts';
 import { parseResolverOptions } from '../options/deployment.ts';
 import type { Deployment } from '../options/types.ts';
 import { isSentinelSet } from '../sentinels/types.ts';
 import type { Connection } from '../wire/connection.ts';
-import { endpointAt, type Endpoint } from '../wire/dial.ts';
+import { describeEndpoint, endpointAt, type Endpoint } from '../wire/dial.ts';
 import type { Reply } from '../wire/resp/reply.ts';
+
+/** Enough for the reply to `CLIENT LIST` with 100,000 connections. */
+const maxReplyMiB = 64;
+const maxReplyBytes = maxReplyMiB * 1024 * 1024;
+const replyLimits = { maxBulkBytes: maxReplyBytes, maxReplyBytes };
 
 /** An authenticated RESP2 connection to one server, for your own commands. It does not reconnect. */
 export interface ServerConnection extends Disposable {
@@ -19,7 +25,7 @@ export interface ServerConnection extends Disposable {
   readonly certificate: PeerCertificate | undefined;
   /**
    * Sends a command, and rejects with a `ReplyError` for an error reply. If there is no reply within
-   * `commandTimeoutMs`, the connection is closed.
+   * `commandTimeoutMs`, or the reply exceeds 64 MiB, the connection is closed.
    */
   request(...command: readonly (string | number)[]): Promise<Reply>;
   /** Subscribes to `channels`, and resolves when all are confirmed. The connection accepts no other commands afterwards. */
@@ -67,18 +73,22 @@ export function createServers(options: Deployment): Servers {
     nodes: source.kind === 'node' ? source.addresses : [],
     async connect(kind, address, { signal = new AbortController().signal } = {}) {
       const endpoint = endpointAt(address, kind, kind === 'sentinel' ? source.server : node, parsed);
-      return serverConnection(await keepingAlive(openNode(endpoint, signal)), endpoint);
+      return serverConnection(await keepingAlive(openNode({ ...endpoint, replyLimits }, signal)), endpoint);
     },
   };
 }
 
-function serverConnection(connection: Connection, { kind, address }: Endpoint): ServerConnection {
+function serverConnection(connection: Connection, endpoint: Endpoint): ServerConnection {
+  const { kind, address } = endpoint;
   const close = (): void => connection.destroy();
   return {
     kind,
     address,
     certificate: connection.certificate,
-    request: (...command) => keepingAlive(connection.request(...command)),
+    request: (...command) =>
+      keepingAlive(connection.request(...command)).catch((error: unknown) => {
+        throw explainLimit(error, endpoint);
+      }),
     subscribe: async (channels, onMessage) => {
       const rejection = await keepingAlive(connection.subscribe(channels, onMessage));
       if (rejection) throw connection.rejectionError(rejection, ['SUBSCRIBE']);
@@ -87,6 +97,13 @@ function serverConnection(connection: Connection, { kind, address }: Endpoint): 
     close,
     [Symbol.dispose]: close,
   };
+}
+
+function explainLimit(error: unknown, endpoint: Endpoint): unknown {
+  if (!isSwitchmasterError(error) || !error.message.includes(`longer than ${maxReplyBytes} bytes`))
+    return error;
+  const message = `${describeEndpoint(endpoint)} sent a reply that exceeds the limit of ${maxReplyMiB} MiB, which fits CLIENT LIST with about 100,000 connections`;
+  return new SwitchmasterError('PROTOCOL_ERROR', toSentence(message), { cause: error });
 }
 
 /** This package's sockets are unref'd, so a pending call must keep the process alive itself. */

@@ -71,7 +71,7 @@ export class Connection {
     this.#socket = socket;
     this.peer = socket.remoteAddress && `${socket.remoteAddress} ${socket.remotePort}`;
     const sink: Sink = { reply: (reply) => this.#handleReply(reply), push: (push) => this.#handlePush(push) };
-    this.#decoder = new Decoder(sink);
+    this.#decoder = new Decoder(sink, endpoint.replyLimits);
     this.#signal = signal;
     signal.addEventListener('abort', this.#onAbort);
     if (signal.aborted) this.destroy();

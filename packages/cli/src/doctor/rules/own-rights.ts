@@ -2,7 +2,7 @@ import { formatAddress } from '@switchmaster/core';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, nameOf, type NodeSnapshot, type SentinelSnapshot } from '../snapshot.ts';
 import { credentialsHint } from '../connection-failure.ts';
-import { groupBy, list, sentence } from '../format.ts';
+import { groupBy, list, sentence, withoutPeriod } from '../format.ts';
 
 export const ownRights: Rule = {
   name: 'own-rights',
@@ -14,7 +14,11 @@ export const ownRights: Rule = {
       servers.filter(({ deniedCommands }) => deniedCommands.length > 0),
       ({ kind, deniedCommands }) => `${kind} ${list(deniedCommands)}`,
     );
-    return [...rejecting.map(rejected), ...[...limited.values()].map(partlyDenied)];
+    return [
+      ...rejecting.map(rejected),
+      ...[...limited.values()].map(partlyDenied),
+      ...servers.flatMap(unreadClientList),
+    ];
   },
 };
 
@@ -38,4 +42,20 @@ function partlyDenied(servers: readonly (NodeSnapshot | SentinelSnapshot)[]): Fi
     todo: `Run the doctor as a ${kind} user with ${deniedCommands.map((command) => `+${command.toLowerCase().replace(' ', '|')}`).join(' ')}.`,
     about: addressesOf(servers),
   };
+}
+
+function unreadClientList({ address, clientListFailure }: NodeSnapshot | SentinelSnapshot): Finding[] {
+  if (!clientListFailure) return [];
+  return [
+    {
+      severity: 'note',
+      what: `CLIENT LIST failed at ${formatAddress(address)}. ${sentence(withoutPeriod(clientListFailure.message))}`,
+      why: "The checks of its clients' ACL users, and of paused writes, were skipped.",
+      todo:
+        clientListFailure.reason === 'silent'
+          ? 'Raise --timeout-ms.'
+          : 'If the server has more connections than you expect, look for a client that leaks them.',
+      about: [formatAddress(address)],
+    },
+  ];
 }
