@@ -39,6 +39,7 @@ x-sentinel: &sentinel
       sentinel monitor mymaster 127.0.0.1 6381 2
       sentinel down-after-milliseconds mymaster 3000
       sentinel failover-timeout mymaster 5000
+      sentinel parallel-syncs mymaster 50
       EOF
       exec redis-server sentinel.conf --sentinel
 

@@ -105,6 +105,7 @@ describe('addresses', () => {
     await eventually(async () =>
       expect(ofRule('node-down', await findings(cluster))).toMatchObject([
         { severity: 'warning', about: [one?.address] },
+        { severity: 'warning', what: 'parallel-syncs is 1, and 1 listed replica is down.' },
       ]),
     );
     await cluster.restart(one?.address ?? '');

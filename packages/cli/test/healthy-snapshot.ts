@@ -75,7 +75,7 @@ export function aSentinel(number: number, more: Partial<SentinelSnapshot> = {}, 
 export function masterRow(more: Readonly<Record<string, string | number>> = {}): Row {
   return row({
     ...{ ip: hosts.master, port: 6379, flags: 'master', 'config-epoch': 3, quorum: 2 },
-    ...{ 'down-after-milliseconds': 5000, 'failover-timeout': 30_000, 'parallel-syncs': 1 },
+    ...{ 'down-after-milliseconds': 5000, 'failover-timeout': 30_000, 'parallel-syncs': 50 },
     ...more,
   });
 }

@@ -1,6 +1,7 @@
 import { formatAddress } from '@switchmaster/core';
 import { resetSentinels } from '../sentinel-reset.ts';
 import { type MasterState, masterState } from '../master-state.ts';
+import { checkParallelSyncs } from '../parallel-syncs.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { isDown, masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
@@ -11,7 +12,11 @@ export const nodeDown: Rule = {
   summary: 'Nodes that are down, and a master that hangs.',
   check(snapshot) {
     const replicas = replicasOf(snapshot).filter((node) => isDown(snapshot, node));
-    return [...masterDown(snapshot), ...replicas.map((node) => replicaDown(node, snapshot))];
+    return [
+      ...masterDown(snapshot),
+      ...replicas.map((node) => replicaDown(node, snapshot)),
+      ...checkParallelSyncs(snapshot, replicas),
+    ];
   },
 };
 
