@@ -225,6 +225,15 @@ describe('a connected sentinel that', () => {
   });
 });
 
+it('the same oversized reply is one error event, however often the sentinel is reconnected', async () => {
+  await using fakes = await startFakes({ sentinels: 1 });
+  at(fakes.sentinels, 0).reply('sentinel replicas', '*1000000\r\n');
+  await using resolver = fastResolver({ sentinels: fakes.addresses, commandTimeoutMs: 60_000 });
+  const { events } = new Recorder(resolver);
+  await eventually(() => expect(events.sentinel.filter(({ error }) => error).length).toBeGreaterThan(2));
+  expect(events.error.filter(({ code }) => code === 'PROTOCOL_ERROR')).toHaveLength(1);
+});
+
 it('a sentinel that drops every connection is retried with increasing backoff', async () => {
   await using fakes = await startFakes({ sentinels: 1 });
   const only = at(fakes.sentinels, 0);

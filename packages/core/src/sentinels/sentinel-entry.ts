@@ -1,4 +1,4 @@
-import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
+import { addressKey, formatAddress, sameAddress, type NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
 import { SwitchmasterError } from '../errors.ts';
 import type { SentinelView } from '../topology/state/consensus.ts';
@@ -71,7 +71,7 @@ export function countNotice(
 
 /** Throttles repeated errors of a sentinel. */
 export function shouldReport(
-  { errorReportedAt }: SentinelEntry,
+  { errorReportedAt }: Pick<SentinelEntry, 'errorReportedAt'>,
   name: string,
   error: SwitchmasterError,
 ): boolean {
@@ -81,6 +81,16 @@ export function shouldReport(
   if (now() - (errorReportedAt.get(kind) ?? -Infinity) < reportAgainAfterMs) return false;
   errorReportedAt.set(kind, now());
   return true;
+}
+
+/**
+ * Returns a filter for the errors of lost sentinels. An invalid reply closes the connection, so it would be reported at
+ * every reconnect.
+ */
+export function lostSentinelFilter(): (address: NodeAddress, error: SwitchmasterError) => boolean {
+  const errorReportedAt = new Map<string, number>();
+  return (address, error) =>
+    error.code !== 'PROTOCOL_ERROR' || shouldReport({ errorReportedAt }, addressKey(address), error);
 }
 
 /** Whether a connected sentinel sends no events for this master name. */
