@@ -131,7 +131,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['problem name-unknown', 'note own-rights'],
   ],
   ['the quorum exceeds the number of sentinels', settings({ quorum: 4 }), ['problem quorum']],
-  ['the quorum equals the number of sentinels', settings({ quorum: 3 }), []],
+  ['the quorum equals the number of sentinels', settings({ quorum: 3 }), ['warning quorum']],
   ['the quorum is one', settings({ quorum: 1 }), ['warning quorum']],
   [
     'one of three sentinels is frozen',

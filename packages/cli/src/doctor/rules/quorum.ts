@@ -6,7 +6,7 @@ import { count } from '../format.ts';
 
 export const quorum: Rule = {
   name: 'quorum',
-  summary: 'A quorum that is 1 or unattainable, or too few responding sentinels.',
+  summary: 'A quorum that is too low or too high, or too few responding sentinels.',
   check(snapshot) {
     const sentinels = monitoringSentinels(snapshot);
     const known = Math.max(sentinels.length, ...sentinels.map(({ peers }) => peers.length + 1));
@@ -18,6 +18,9 @@ export const quorum: Rule = {
         ? [tooFewRespond(known, Math.max(needed, majority), sentinels)]
         : []),
       ...(needed === 1 && known > 2 ? [quorumOfOne(known, majority, snapshot.name, sentinels)] : []),
+      ...(known > 2 && sentinels.every(({ master }) => master.get('quorum') === String(known))
+        ? [quorumOfAll(known, majority, snapshot.name, sentinels)]
+        : []),
     ];
   },
 };
@@ -62,6 +65,24 @@ function quorumOfOne(
     why: 'One sentinel with a bad connection can start a failover of a healthy master.',
     todo: {
       text: 'Raise it to a majority.',
+      commands: runAt(sentinels, ['SENTINEL', 'SET', name, 'quorum', majority]),
+    },
+    about: addressesOf(sentinels),
+  };
+}
+
+function quorumOfAll(
+  known: number,
+  majority: number,
+  name: string,
+  sentinels: readonly SentinelSnapshot[],
+): Finding {
+  return {
+    severity: 'warning',
+    what: `The quorum needs all ${known} sentinels.`,
+    why: "If one sentinel is down, for example together with the master's host, there is no automatic failover.",
+    todo: {
+      text: 'Lower it to a majority.',
       commands: runAt(sentinels, ['SENTINEL', 'SET', name, 'quorum', majority]),
     },
     about: addressesOf(sentinels),
