@@ -3,25 +3,52 @@ import { healthySnapshot, info, nodes, row } from '../../../test/healthy-snapsho
 import { runRules } from '../run-rules.ts';
 import { replicaLink } from './replica-link.ts';
 
-const older = { master_link_status: 'down', redis_version: '6.2.14' };
-const olderPatch = { master_link_status: 'down', redis_version: '7.0.1' };
-const upgrade = /^Upgrade 10.0.0.2:6379 \(6.2.14\) now.*\(7.0.15\)(?!.*masterauth)/;
-const commonCauses = /^Check the replica's log.*masterauth/;
+const down = { master_link_status: 'down' };
+const older = { ...down, redis_version: '6.2.14' };
+const loading = { ...down, master_sync_in_progress: 1 };
 
-// `state` is that of the one replica that the master lists.
+const hints = {
+  running: /A full synchronization of \S+ is running/,
+  password: /masterauth/,
+  version: /10.0.0.2:6379 \(6.2.14\) may be unable to read the snapshot of the master \(7.0.15\)/,
+};
+
+// `syncing` is the replica that the master lists as waiting for its snapshot.
 test.each([
-  { what: 'an older replica during a full sync', advice: upgrade },
-  { what: 'an older replica between two attempts', state: 'online', fullSyncs: 2, advice: upgrade },
-  { what: 'an older replica that has made no attempt', state: 'online', advice: commonCauses },
-  { what: 'an older patch version', first: olderPatch, advice: commonCauses },
-  { what: 'one of each', second: olderPatch, advice: /^Upgrade 10.0.0.2:6379 .*10.0.0.3:6379.*masterauth/ },
-])('the advice for $what', ({ first = older, second = {}, state = 'wait_bgsave', fullSyncs = 1, advice }) => {
+  { what: 'a link that is down', first: down, expected: ['warning password'] },
+  { what: 'an older replica', first: older, expected: ['warning password version'] },
+  {
+    what: 'an older patch version',
+    first: { ...down, redis_version: '7.0.1' },
+    expected: ['warning password'],
+  },
+  { what: 'a replica that receives the snapshot', first: loading, expected: ['warning running'] },
+  { what: 'a replica that waits for it', first: down, syncing: '10.0.0.2', expected: ['warning running'] },
+  {
+    what: 'an older replica that waits for it',
+    first: older,
+    syncing: '10.0.0.2',
+    expected: ['warning running version'],
+  },
+  {
+    what: 'one of each',
+    first: older,
+    second: down,
+    syncing: '10.0.0.3',
+    expected: ['problem password version', 'problem running'],
+  },
+])('the advice for $what', ({ first, second = {}, syncing, expected }) => {
+  const replicas = syncing ? [row({ ip: syncing, port: 6379, state: 'wait_bgsave' })] : [];
   const snapshot = healthySnapshot(
     nodes({
-      '10.0.0.1': { info: info('10.0.0.1', { sync_full: fullSyncs }), replicas: [row({ state })] },
+      '10.0.0.1': { replicas },
       '10.0.0.2': { info: info('10.0.0.2', first) },
       '10.0.0.3': { info: info('10.0.0.3', second) },
     }),
   );
-  expect(runRules(snapshot, [replicaLink])[0]?.todo).toMatch(advice);
+  const found = runRules(snapshot, [replicaLink]).map(({ severity, what, todo }) => {
+    const names = Object.entries(hints).flatMap(([name, text]) => (text.test(`${what} ${todo}`) ? name : []));
+    return [severity, ...names].join(' ');
+  });
+  expect(found).toEqual(expected);
 });

@@ -9,6 +9,8 @@ import {
   isConnected,
   isDown,
   isQueryable,
+  isRowOf,
+  isSameProcess,
   masterOf,
   type NodeSnapshot,
   replicasOf,
@@ -28,46 +30,65 @@ export const replicaLink: Rule = {
     if (ahead.length > 0) return [newerThanMaster(snapshot, ahead)];
     // Another rule reports replicas that are down.
     const replicas = replicasOf(snapshot).filter((node) => !isDown(snapshot, node));
-    const disconnected = replicas.filter((node) => isLinkDown(snapshot, node));
-    if (disconnected.length === 0) return [];
-    const all = disconnected.length === replicas.length;
-    return [
-      {
-        severity: all ? 'problem' : 'warning',
-        what: `${all ? 'No replica is' : `${list(addressesOf(disconnected))} ${plural(disconnected, 'is', 'are')} not`} connected to the master.`,
-        why: all
-          ? 'New writes exist only on the master, so any failover loses data.'
-          : 'A disconnected replica misses all new writes. Sentinel does not promote it once its link has been down too long.',
-        todo: linkAdvice(disconnected, masterOf(snapshot)),
-        about: addressesOf(disconnected),
-      },
+    const unlinked = replicas.filter((node) => isLinkDown(snapshot, node));
+    const master = masterOf(snapshot);
+    if (!master) return [];
+    const syncing = unlinked.filter((node) => isInFullSync(snapshot, node, master));
+    const disconnected = unlinked.filter((node) => !syncing.includes(node));
+    const severity = unlinked.length === replicas.length ? 'problem' : 'warning';
+    const findings = [
+      describeDisconnected(disconnected, master, disconnected.length === replicas.length),
+      describeFullSync(syncing, master),
     ];
+    return findings.filter(({ about }) => about.length > 0).map((finding) => ({ severity, ...finding }));
   },
 };
 
 const commonCauses =
   'Common causes: masterauth or masteruser is wrong, the master is unreachable from the replica, or the full resync keeps failing (client-output-buffer-limit replica).';
 
-function linkAdvice(disconnected: readonly NodeSnapshot[], master: NodeSnapshot | undefined): string {
-  const older = disconnected.filter((node) => master && !canRead(node, master));
-  if (!master || older.length === 0 || !servesFullSync(master))
-    return `Check the replica's log. ${commonCauses}`;
-  const names = older.map((node) => `${formatAddress(node.address)} (${versionOf(node)})`);
-  const upgrade = `Upgrade ${list(names)} now: a replica that cannot read the snapshot of the master (${versionOf(master)}) never synchronizes. Before you restart it, check that its configuration names this master.`;
-  const others = disconnected.filter((node) => !older.includes(node));
-  return others.length === 0
-    ? `${upgrade} The replica's log shows whether there is another cause.`
-    : `${upgrade} Check the log of ${list(addressesOf(others))}. ${commonCauses}`;
+function describeDisconnected(
+  replicas: readonly NodeSnapshot[],
+  master: NodeSnapshot,
+  isAll: boolean,
+): Omit<Finding, 'severity'> {
+  return {
+    what: `${isAll ? 'No replica is' : `${list(addressesOf(replicas))} ${plural(replicas, 'is', 'are')} not`} connected to the master.`,
+    why: isAll
+      ? 'New writes exist only on the master, so any failover loses data.'
+      : 'A disconnected replica misses all new writes. Sentinel does not promote it once its link has been down too long.',
+    todo: `Check the replica's log. ${commonCauses}${versionHint(replicas, master)}`,
+    about: addressesOf(replicas),
+  };
 }
 
-/**
- * A replica with a wrong password never gets as far as a full synchronization. One that cannot read the snapshot is not
- * listed between its attempts, but the master counts each of them.
- */
-function servesFullSync({ replicas, info }: NodeSnapshot): boolean {
-  return (
-    replicas.some((row) => !isSynchronized(row, info)) || Number(info.get('sync_full')) > replicas.length
-  );
+function describeFullSync(
+  replicas: readonly NodeSnapshot[],
+  master: NodeSnapshot,
+): Omit<Finding, 'severity'> {
+  return {
+    what: `A full synchronization of ${list(addressesOf(replicas))} is running.`,
+    why: 'Until it has finished, a failover to such a replica loses data.',
+    todo: `Wait for it before you stop a node. If it keeps starting again, check the replica's log and client-output-buffer-limit replica.${versionHint(replicas, master)}`,
+    about: addressesOf(replicas),
+  };
+}
+
+/** Empty, or sentences with a leading space. An older minor version can often read the snapshot, so this is no proof. */
+function versionHint(replicas: readonly NodeSnapshot[], master: NodeSnapshot): string {
+  const older = replicas.filter((node) => !canRead(node, master));
+  if (older.length === 0) return '';
+  const names = older.map((node) => `${formatAddress(node.address)} (${versionOf(node)})`);
+  return ` ${list(names)} may be unable to read the snapshot of the master (${versionOf(master)}). If the log says so, do not wait: check that the replica's configuration names this master, and upgrade it.`;
+}
+
+/** While the master delays its snapshot, only the master reports the synchronization. */
+function isInFullSync({ nodes, unmonitored }: Snapshot, node: NodeSnapshot, master: NodeSnapshot): boolean {
+  if (node.info.get('master_sync_in_progress') === '1') return true;
+  const rows = master.replicas.filter((row) => !isSynchronized(row, master.info));
+  // The master can list it under another address than the sentinels do.
+  const aliases = [...nodes, ...unmonitored].filter((one) => isSameProcess(one, node));
+  return aliases.some(({ address }) => rows.some((row) => isRowOf(row, address)));
 }
 
 function newerThanMaster(snapshot: Snapshot, ahead: readonly NodeSnapshot[]): Finding {
