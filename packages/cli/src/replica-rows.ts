@@ -1,3 +1,4 @@
+import { formatAddress } from '@switchmaster/core';
 import { parseFields, type Row } from './replies.ts';
 
 /*
@@ -21,6 +22,13 @@ export function isOnline(row: Row): boolean {
 /** Whether the replica has loaded the snapshot. Until then its offset is 0, which is in sync only with a master at 0. */
 export function isSynchronized(row: Row, masterInfo: Row): boolean {
   return isOnline(row) && (row.get('offset') !== '0' || masterInfo.get('master_repl_offset') === '0');
+}
+
+/** The addresses of the replicas that are in a full synchronization. */
+export function unsynchronizedReplicas(masterInfo: Row): string[] {
+  return parseReplicaRows(masterInfo)
+    .filter((row) => !isSynchronized(row, masterInfo))
+    .map((row) => formatAddress({ host: row.get('ip') ?? '', port: Number(row.get('port')) }));
 }
 
 /** Whether the node has recently received anything from the replica. */

@@ -24,6 +24,9 @@ test("a replica that gets a second address is not promoted until the doctor's co
 
   await master.command('CONFIG', 'SET', 'replica-announce-ip', '');
   expect(await diagnose()).toMatchObject([{ severity: 'warning', about: [master.address] }]);
+  const warned = await cli(['switchover', '--dry-run', longTimeoutFlag, ...flagsOf(cluster)]);
+  expect(warned.exitCode).toBe(0);
+  expect(warned.stderr).toMatch(/Warning: .* they will list it twice/);
   await master.command('CONFIG', 'SET', 'replica-announce-ip', 'localhost');
 
   await replica.command('CONFIG', 'SET', 'replica-announce-ip', '127.0.0.1');

@@ -19,6 +19,7 @@ import { faultNames, faults, type FaultName } from './faults.ts';
 import { DrillKeys, ttlSeconds } from './keys.ts';
 import { describePlan, render, drillReport, hasFailed, type DrillReport } from './report.ts';
 import { openTarget, type DrillTarget } from './target.ts';
+import { warningAfterDrill, warningsBeforeFailover } from './warnings.ts';
 
 interface Options {
   readonly fault: FaultName;
@@ -91,6 +92,8 @@ async function runDrill(
 
   if (fault === 'pause') checkPause(target);
   output.note(describePlan(target, { fault, client, rate, prefix }, output.width));
+  const warnings = fault === 'failover' ? await warningsBeforeFailover(deployment, context.signal) : [];
+  for (const warning of warnings) output.note(`Warning: ${warning}`);
   if (!(await confirm(context, output, options))) return exitCodes.interrupted;
   const keys = new DrillKeys(prefix);
   const connectedClient = await connect({ deployment, connectionName, options: options.clientOptions });
@@ -116,6 +119,8 @@ async function runDrill(
   }
   output.json(report);
   output.text(render(report, output));
+  const warning = await warningAfterDrill(target);
+  if (warning) output.note(`\nWarning: ${warning}. "switchmaster doctor" shows its state.`);
   return hasFailed(report) ? exitCodes.failed : exitCodes.ok;
 }
 

@@ -17,6 +17,7 @@ import { skippedDemotionHint } from './demotion.ts';
 import { findRenamed } from './renamed.ts';
 import { findMissingPermissions } from './permissions.ts';
 import { differingSettings, problemsOf } from './safety.ts';
+import { secondAddressWarnings } from './second-address.ts';
 import { defaultLimits, SwitchoverContext } from './context.ts';
 
 interface Options {
@@ -104,7 +105,9 @@ async function preflight(
   const differences = differingSettings(snapshot, decision.plan.candidate);
   if (blockers.length > 0 && !force)
     return { ...stop(blockers.map(({ what, todo }) => `${what} ${todo}`)), isForceable: true };
-  for (const { what } of [...blockers, ...others, ...differences]) output.note(`Warning: ${what}`);
+  const findings = [...blockers, ...others, ...differences].filter(({ rule }) => rule !== 'second-address');
+  for (const warning of [...findings.map(({ what }) => what), ...secondAddressWarnings(snapshot)])
+    output.note(`Warning: ${warning}`);
 
   const { servers } = deployment;
   const [renamed, forbidden] = await Promise.all([

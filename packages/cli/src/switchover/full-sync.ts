@@ -1,7 +1,7 @@
-import { formatAddress, sameAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core';
 import { list } from '../doctor/format.ts';
 import { canRead, versionOf } from '../doctor/rules/mixed-versions.ts';
-import { isSynchronized, parseReplicaRows } from '../replica-rows.ts';
+import { unsynchronizedReplicas } from '../replica-rows.ts';
 import { parseInfo } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
@@ -14,9 +14,12 @@ const reconnectMs = 1500;
 export async function describeFullSync(context: SwitchoverContext): Promise<string | undefined> {
   const advice = await adviseUpgrade(context).catch(() => undefined);
   if (advice !== undefined) return advice;
-  const syncing = await replicasInFullSync(context);
-  if (syncing.length === 0) return undefined;
-  return `a full synchronization of ${list(syncing)} is still running; wait for it before you stop a node`;
+  return describeRunningSync(await replicasInFullSync(context));
+}
+
+export function describeRunningSync(replicas: readonly string[]): string | undefined {
+  if (replicas.length === 0) return undefined;
+  return `a full synchronization of ${list(replicas)} is still running; wait for it before you stop a node`;
 }
 
 /** Waiting does not help an old master that cannot read the snapshot: it discards its data, and tries again forever. */
@@ -44,7 +47,5 @@ async function replicasInFullSync({ master, candidate }: SwitchoverContext): Pro
   const isFollowing =
     old.kind === 'replica' && old.of !== undefined && sameAddress(old.of, candidate.address);
   if (info.get('role') !== 'master' || !isFollowing) return [];
-  const syncing = parseReplicaRows(info).filter((row) => !isSynchronized(row, info));
-  if (!old.isLinkUp && !old.isSyncing) return [];
-  return syncing.map((row) => formatAddress({ host: row.get('ip') ?? '', port: Number(row.get('port')) }));
+  return old.isLinkUp || old.isSyncing ? unsynchronizedReplicas(info) : [];
 }

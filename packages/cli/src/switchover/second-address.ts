@@ -1,7 +1,8 @@
 import type { NodeAddress } from '@switchmaster/core';
 import { list } from '../doctor/format.ts';
 import { listedNames, listedTwice } from '../doctor/listed-twice.ts';
-import { isRowOf } from '../doctor/snapshot.ts';
+import { secondAddress } from '../doctor/rules/second-address.ts';
+import { isRowOf, type Snapshot } from '../doctor/snapshot.ts';
 import type { Row } from '../replies.ts';
 
 /**
@@ -18,4 +19,12 @@ export function secondAddressProblem(
     .find((rows) => rows.some((row) => isRowOf(row, replica)));
   if (!entries) return undefined;
   return `is listed as ${list(listedNames(entries))}, so Sentinel would make it a replica of itself. Run "switchmaster doctor --rule second-address"`;
+}
+
+/** The doctor's findings on second addresses. They are no reason to refuse, because it advises a switchover for one of them. */
+export function secondAddressWarnings(snapshot: Snapshot): string[] {
+  return secondAddress
+    .check(snapshot)
+    .filter(({ severity }) => severity !== 'note')
+    .map(({ what, why }) => `${what} ${why} Run "switchmaster doctor --rule second-address".`);
 }
