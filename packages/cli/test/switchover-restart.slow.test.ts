@@ -80,6 +80,7 @@ describe.concurrent('a switchover fails if the new master', () => {
     using client = await (await cluster.master()).client();
     const output = await failAfter(cluster, 'announce', (node) => cluster.kill(node));
     expect(output).toMatch(/✗ demote.*timed out/);
+    expect(output).toMatch(/Unfinished: The new master \S+ is down/);
     // The wait has used five of the 20 seconds, and the verification ten more.
     expect(Number(/in about (\d+) s/.exec(output)?.[1])).toBeLessThanOrEqual(15);
     expect(Number(/Unfinished:.*in about (\d+) s/.exec(output)?.[1])).toBeLessThanOrEqual(5);
@@ -106,5 +107,6 @@ describe.concurrent('a switchover fails if the new master', () => {
     await using cluster = await start();
     const output = await failAfter(cluster, 'demote', (node) => cluster.restart(node));
     expect(output).toMatch(/✗ verify.*has restarted/);
+    expect(output).not.toContain('is down or unreachable');
   });
 });

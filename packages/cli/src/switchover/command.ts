@@ -14,6 +14,7 @@ import { effectiveMaxPause, minPauseMs } from './pause.ts';
 import { decide, type Decision, type Plan, stop, type Stop } from './plan.ts';
 import { conclusion, planJson, planLines, progressLine, reportOf, stepLine } from './report.ts';
 import { skippedDemotionHint } from './demotion.ts';
+import { isNewMasterDown } from './new-master-down.ts';
 import { findRenamed } from './renamed.ts';
 import { findMissingPermissions } from './permissions.ts';
 import { differingSettings, problemsOf } from './safety.ts';
@@ -158,8 +159,9 @@ async function execute(
   signal.removeEventListener('abort', noteInterrupt);
   const report = reportOf(plan, switchover.progress, steps);
   output.json(report);
+  const isDown = await isNewMasterDown(switchover, report);
   const hint = switchover.progress.isDemotionSkipped ? skippedDemotionHint(switchover) : undefined;
-  output.text(`\n${hint ? `${output.colors.red('Unfinished:')} ${hint}` : conclusion(report, output)}`);
+  output.text(`\n${conclusion(report, output, { isNewMasterDown: isDown, skippedDemotionHint: hint })}`);
   if (report.verdict === 'switched') return exitCodes.ok;
   return report.verdict === 'rolled-back' && signal.aborted ? exitCodes.interrupted : exitCodes.failed;
 }

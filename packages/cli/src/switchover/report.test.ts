@@ -24,3 +24,21 @@ test.each([
   const text = conclusion({ verdict, from: 'a:1', to: 'b:2', pausedMs: 5, steps }, output);
   expect(text.includes('can still complete, and discard the writes that a:1 accepts')).toBe(expected);
 });
+
+test.each([
+  [false, undefined, /^Unfinished: a cleanup step failed.* run REPLICAOF b 2 on it\.$/],
+  [
+    true,
+    undefined,
+    /^The new master b:2 is down or unreachable\. Run "switchmaster doctor" before you start it\.$/,
+  ],
+  [false, 'Keep the data.', /^Unfinished: Keep the data\.$/],
+  [true, 'Keep the data.', /^Unfinished: The new master b:2 is down or unreachable\. Keep the data\.$/],
+])(
+  'after a failed demotion, the new master is down: %s, with the hint %s',
+  (isNewMasterDown, skippedDemotionHint, expected) => {
+    const steps = [{ action: 'demote', outcome: 'failed', detail: '', tookMs: 1 }] as const;
+    const report = { verdict: 'unfinished', from: 'a:1', to: 'b:2', pausedMs: undefined, steps } as const;
+    expect(conclusion(report, output, { isNewMasterDown, skippedDemotionHint })).toMatch(expected);
+  },
+);

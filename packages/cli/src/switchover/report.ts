@@ -115,12 +115,32 @@ export function stepLine({ action, outcome, detail, tookMs }: StepResult, { colo
   return `${sign} ${title} ${colors.dim(`${tookMs}`.padStart(6))} ${colors.dim('ms')}  ${detail}`;
 }
 
+/** What the last line says beyond the report. */
+export interface FinalState {
+  readonly isNewMasterDown?: boolean;
+  /** How to keep the data of an old master that was not demoted. */
+  readonly skippedDemotionHint?: string | undefined;
+}
+
 /** Describes the result, with a hint for each failed cleanup step. */
-export function conclusion({ verdict, from, to, pausedMs, steps }: Report, { colors }: Output): string {
+export function conclusion(
+  { verdict, from, to, pausedMs, steps }: Report,
+  { colors }: Output,
+  { isNewMasterDown = false, skippedDemotionHint }: FinalState = {},
+): string {
+  const down = `The new master ${to} is down or unreachable.`;
+  if (skippedDemotionHint !== undefined)
+    return `${colors.red(isNewMasterDown ? `Unfinished: ${down}` : 'Unfinished:')} ${skippedDemotionHint}`;
+  const first = isNewMasterDown
+    ? colors.red(`${down} Run "switchmaster doctor" before you start it.`)
+    : headline(verdict, from, to, colors);
   const pauseNote = pausedMs === undefined ? '' : ` Writes were paused for ${pausedMs} ms.`;
-  const hints = steps.filter(({ outcome }) => outcome === 'failed').map(({ action }) => cleanupHints[action]);
-  const hintTexts = hints.filter((text) => text !== undefined).map((text) => ` ${text(from, to)}`);
-  return `${headline(verdict, from, to, colors)}${pauseNote}${hintTexts.join('')}`;
+  // The old master must not replicate a node that may restart without its data.
+  const failed = steps.filter(
+    ({ action, outcome }) => outcome === 'failed' && !(isNewMasterDown && action === 'demote'),
+  );
+  const hints = failed.flatMap(({ action }) => cleanupHints[action]?.(from, to) ?? []);
+  return [`${first}${pauseNote}`, ...hints].join(' ');
 }
 
 function headline(verdict: Verdict, from: string, to: string, colors: Output['colors']): string {
