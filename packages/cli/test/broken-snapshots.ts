@@ -14,6 +14,7 @@ import {
   settings,
   withSecondAddress,
 } from './healthy-snapshot.ts';
+import { superseded } from './stuck-snapshots.ts';
 
 const day = 24 * 60 * 60 * 1000;
 const at = healthySnapshot().at;
@@ -230,6 +231,17 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     'a failover is in progress',
     sentinels({ 1: { master: masterRow({ flags: 'master,failover_in_progress' }) } }),
     ['warning failover-under-way'],
+  ],
+  [
+    'a leader still reports a dead node that the others have replaced',
+    superseded,
+    [
+      'problem stuck-failover',
+      'problem master-address',
+      'warning node-down',
+      'warning failover-under-way',
+      'warning wrong-master',
+    ],
   ],
   [
     'a sentinel announces an unreachable address',

@@ -6,6 +6,7 @@ import { isFailingOver, masterState } from './master-state.ts';
 import { nodeDown } from './rules/node-down.ts';
 import { refusesWrites } from './rules/refuses-writes.ts';
 import { staleMaster } from './rules/stale-master.ts';
+import { stuckFailover } from './rules/stuck-failover.ts';
 import { type Diagnosis, runRules } from './run-rules.ts';
 import { masterOf, type NodeSnapshot, type Snapshot } from './snapshot.ts';
 
@@ -18,7 +19,7 @@ export interface Headline {
   readonly outage: Diagnosis | undefined;
 }
 
-const outageRules = [nodeDown, staleMaster, refusesWrites];
+const outageRules = [stuckFailover, nodeDown, staleMaster, refusesWrites];
 
 /**
  * Builds the first line of the report: whether the master accepts writes and, if it does not, the cause and the first
@@ -44,8 +45,13 @@ function writeStatus(snapshot: Snapshot): Headline {
     return { text: `${impact} ${outage.what} ${firstSentence(outage.todo)}`, writable: false, outage };
   }
   if (state !== 'healthy' || master.info.size === 0) return unknownStatus(whyUnknown(master));
-  const failover = isFailingOver(snapshot) ? ' A failover is in progress.' : '';
-  return { text: `Master ${address} accepts writes.${failover}`, writable: true, outage };
+  return { text: `Master ${address} accepts writes.${failoverNote(snapshot)}`, writable: true, outage };
+}
+
+function failoverNote(snapshot: Snapshot): string {
+  const [stuck] = runRules(snapshot, [stuckFailover]);
+  if (stuck) return ` ${stuck.what} ${firstSentence(stuck.todo)}`;
+  return isFailingOver(snapshot) ? ' A failover is in progress.' : '';
 }
 
 function unknownStatus(reason: string): Headline {

@@ -1,12 +1,14 @@
 import { addressKey } from '@switchmaster/core';
 import type { Precondition } from './advice.ts';
 import { isFailingOver, masterState } from './master-state.ts';
+import { stuckLeaderFirst } from './recovery/stuck-leader.ts';
 import { isMasterOutdated } from './replication-history.ts';
 import { isQueryable, monitoringSentinels, type NodeSnapshot } from './snapshot.ts';
 
 /** The precondition of most advice: a change during an outage may prolong it. */
 export const masterIsHealthy: Precondition = (snapshot) => {
-  if (isFailingOver(snapshot)) return 'Wait until the failover has finished, then run the doctor again.';
+  if (isFailingOver(snapshot))
+    return stuckLeaderFirst(snapshot) ?? 'Wait until the failover has finished, then run the doctor again.';
   if (isMasterOutdated(snapshot))
     return 'Change nothing while only the replicas may have the newest data. See the rule replica-link first.';
   const state = masterState(snapshot);
@@ -20,7 +22,8 @@ export const masterIsHealthy: Precondition = (snapshot) => {
 export const sentinelsAgree: Precondition = (snapshot) => {
   const reported = monitoringSentinels(snapshot).flatMap(({ masterAddress }) => masterAddress ?? []);
   return new Set(reported.map(addressKey)).size > 1
-    ? 'Wait until all sentinels report the same master, then run the doctor again.'
+    ? (stuckLeaderFirst(snapshot) ??
+        'Wait until all sentinels report the same master, then run the doctor again.')
     : undefined;
 };
 
@@ -32,5 +35,6 @@ export function otherNodesAreUp(removed: readonly NodeSnapshot[]): Precondition 
   return (snapshot) =>
     snapshot.nodes.every((node) => removed.includes(node) || isQueryable(node))
       ? undefined
-      : 'First bring back the other nodes that are down, or the sentinels would forget them too.';
+      : (stuckLeaderFirst(snapshot) ??
+        'First bring back the other nodes that are down, or the sentinels would forget them too.');
 }

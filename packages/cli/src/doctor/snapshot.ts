@@ -122,19 +122,23 @@ export function monitoringSentinels({ sentinels }: Snapshot): SentinelSnapshot[]
 /**
  * The current master. Only the sentinels with the highest config epoch count, and the master that most of them report
  * is returned. Sentinels with a lower epoch have missed a failover and will adopt its result, even if they are the
- * majority.
+ * majority. In a tie, the vote of a leader loses: it has adopted the epoch of a later failover, but not its result.
  */
 export function masterOf(snapshot: Snapshot): NodeSnapshot | undefined {
   const votes = new Map<string, number>();
-  const sentinels = monitoringSentinels(snapshot);
-  const epochOf = ({ master }: SentinelSnapshot): number => toNumber(master.get('config-epoch')) ?? 0;
-  const latest = Math.max(...sentinels.map(epochOf));
-  for (const { masterAddress } of sentinels.filter((sentinel) => epochOf(sentinel) === latest)) {
+  const leads = ({ master }: SentinelSnapshot): number => Number(hasFlag(master, 'failover_in_progress'));
+  const sentinels = monitoringSentinels(snapshot).toSorted((a, b) => leads(a) - leads(b));
+  const latest = Math.max(...sentinels.map(configEpochOf));
+  for (const { masterAddress } of sentinels.filter((sentinel) => configEpochOf(sentinel) === latest)) {
     const key = masterAddress ? addressKey(masterAddress) : '';
     votes.set(key, (votes.get(key) ?? 0) + 1);
   }
   const [winner] = [...votes].sort(([, a], [, b]) => b - a)[0] ?? [];
   return snapshot.nodes.find(({ address }) => addressKey(address) === winner);
+}
+
+export function configEpochOf({ master }: SentinelSnapshot): number {
+  return toNumber(master.get('config-epoch')) ?? 0;
 }
 
 /** Every node except the master, which sentinels may list under a second address too. */

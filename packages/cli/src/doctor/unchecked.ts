@@ -19,6 +19,7 @@ import type { Snapshot } from './snapshot.ts';
 
 /** What each rule needs, besides a sentinel that reports the master. Without it, an empty result proves nothing. */
 export const requiredEvidence: Readonly<Record<string, readonly Evidence[]>> = {
+  'stuck-failover': [fromSentinel('SENTINEL MASTER'), fromSentinel('SENTINEL REPLICAS')],
   'stale-master': [fromNode('ROLE')],
   'master-address': [],
   'second-name': [fromSentinel('INFO')],

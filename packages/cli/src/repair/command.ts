@@ -33,7 +33,14 @@ import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { findLockHolder } from '../switchover/lock.ts';
 import { bulletList, wrap } from '../wrap.ts';
 import { applyFix, describeFix } from './apply.ts';
-import { endOutage, type Recovery, recoveryFor, restartFinding, takeSnapshot } from './end-outage.ts';
+import {
+  endOutage,
+  type Recovery,
+  recoveryFor,
+  restartFinding,
+  stuckFinding,
+  takeSnapshot,
+} from './end-outage.ts';
 import { type Fix, planFixes, repairBlocker } from './fixes.ts';
 import { uncheckedFailures, uncheckedSettings } from './unchecked.ts';
 
@@ -146,9 +153,9 @@ async function awaitState({ connection, context, output }: Run, mayPromote: bool
     if (pause) output.note(formatPause(pause));
     const recovery = mayPromote ? recoveryFor(snapshot) : undefined;
     if (recovery) return { kind: 'outage', recovery };
-    // Waiting would give the replicas time to discard their data.
-    const restart = restartFinding(snapshot);
-    if (restart) return { kind: 'blocked', reason: `${restart.what} ${restart.todo}` };
+    // Waiting would not end a stuck failover, and would give the replicas of a restarted master time to discard their data.
+    const finding = stuckFinding(snapshot) ?? restartFinding(snapshot);
+    if (finding) return { kind: 'blocked', reason: `${finding.what} ${finding.todo}` };
     const master = masterOf(snapshot);
     const reason =
       repairBlocker(snapshot) ?? (master && (await runningSwitchover(createServers(connection), master)));

@@ -9,6 +9,7 @@ import { sentinelNodePassword } from '../doctor/monitoring.ts';
 import { isFailingOver, masterState } from '../doctor/master-state.ts';
 import { hasUnrelatedData, keyCount, replicasAheadOfMaster } from '../doctor/replication-history.ts';
 import { replicaLink } from '../doctor/rules/replica-link.ts';
+import { stuckFailover } from '../doctor/rules/stuck-failover.ts';
 import { type Diagnosis, runRules } from '../doctor/run-rules.ts';
 import { masterOf, type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';
 import { overrideDownAfter, setDownAfter } from '../pause/down-after.ts';
@@ -25,6 +26,11 @@ export interface Recovery {
 export function recoveryFor(snapshot: Snapshot): Recovery | undefined {
   const { newMaster, commands, question } = headlineOf(snapshot).outage ?? {};
   return newMaster && commands && { snapshot, newMaster, commands, question };
+}
+
+/** A finding about a failover that only the operator can end. */
+export function stuckFinding(snapshot: Snapshot): Pick<Diagnosis, 'what' | 'todo'> | undefined {
+  return runRules(snapshot, [stuckFailover])[0];
 }
 
 /** A finding about a restarted master that is still loading, or may lack writes that another node has. */

@@ -32,6 +32,7 @@ import {
   hasSameData,
   replicasByRecency,
 } from './newest-data.ts';
+import { stuckLeaderFirst } from './stuck-leader.ts';
 
 /**
  * If an automatic failover starts within this time, the advice is to wait, because a manual one would not be faster.
@@ -43,7 +44,10 @@ const overdueMs = 10_000;
 /** How to end an outage without losing the newest data: wait, start a node that is down, or promote one that is up. */
 export function recoveryAdvice(snapshot: Snapshot): Advice | string {
   if (isFailoverProgressing(snapshot))
-    return 'Wait a few seconds for the failover in progress, then run the doctor again.';
+    return (
+      stuckLeaderFirst(snapshot) ??
+      'Wait a few seconds for the failover in progress, then run the doctor again.'
+    );
   const replicas = replicasByRecency(snapshot);
   const newest = upstreamMaster(snapshot) ?? actingMaster(snapshot, replicas[0]) ?? replicas[0];
   const target = newest ?? formerMaster(snapshot);

@@ -107,7 +107,7 @@ export function areNodesLocked({ nodes }: Snapshot): boolean {
   );
 }
 
-function canElectLeader(snapshot: Snapshot): boolean {
+export function canElectLeader(snapshot: Snapshot): boolean {
   const voters = monitoringSentinels(snapshot).filter(
     ({ quorumError, info, missingPermissions }) =>
       quorumError === undefined && info.get('sentinel_tilt') !== '1' && missingPermissions.length === 0,

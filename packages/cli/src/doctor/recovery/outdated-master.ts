@@ -7,6 +7,7 @@ import { keyCount, replicasAheadOfMaster } from '../replication-history.ts';
 import { isConnected, isSameProcess, masterOf, type NodeSnapshot, type Snapshot } from '../snapshot.ts';
 import { forcedFailover } from './forced-failover.ts';
 import { hasSameData, linkDownMs, replicasByRecency } from './newest-data.ts';
+import { stuckLeaderFirst } from './stuck-leader.ts';
 
 /** How to keep the data that only replicas have, after the master has restarted without it. */
 export function outdatedMasterAdvice(snapshot: Snapshot): Advice | string {
@@ -14,7 +15,10 @@ export function outdatedMasterAdvice(snapshot: Snapshot): Advice | string {
   const ahead = replicasAheadOfMaster(snapshot);
   const target = replicasByRecency(snapshot).find((node) => ahead.includes(node));
   if (!master || !target || isFailingOver(snapshot))
-    return 'Wait a few seconds for the failover in progress, then run the doctor again.';
+    return (
+      stuckLeaderFirst(snapshot) ??
+      'Wait a few seconds for the failover in progress, then run the doctor again.'
+    );
   const address = formatAddress(target.address);
   if (!mayReplaceMaster(master.info, target.info))
     return `${describeChoice(master, ahead)} ${howToKeep(snapshot, target)}`;

@@ -1,3 +1,4 @@
+import { stuckLeaderFirst } from '../recovery/stuck-leader.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, hasFlag, monitoringSentinels } from '../snapshot.ts';
 import { list } from '../format.ts';
@@ -15,7 +16,9 @@ export const failoverUnderWay: Rule = {
         severity: 'warning',
         what: `A failover is in progress, led by ${list(addressesOf(leaders))}.`,
         why: 'Other findings may be temporary effects of it.',
-        todo: 'Run the doctor again when it has finished. Do not run SENTINEL RESET before then, or the leader may keep reporting the old master.',
+        todo:
+          stuckLeaderFirst(snapshot) ??
+          'Run the doctor again when it has finished. Do not run SENTINEL RESET before then, or the leader may keep reporting the old master.',
         about: addressesOf(leaders),
       },
     ];

@@ -1,4 +1,5 @@
 import type { Rule } from '../rule.ts';
+import { stuckFailover } from './stuck-failover.ts';
 import { staleMaster } from './stale-master.ts';
 import { masterAddress } from './master-address.ts';
 import { nodeDown } from './node-down.ts';
@@ -48,6 +49,7 @@ import { mixedVersions } from './mixed-versions.ts';
 
 /** All rules. Findings of the same severity appear in this order: current faults first, then risks. */
 export const rules: readonly Rule[] = [
+  stuckFailover,
   staleMaster,
   masterAddress,
   secondName,

@@ -1,5 +1,6 @@
 import { formatAddress, sameAddress } from '@switchmaster/core';
 import { monitorMaster } from '../monitoring.ts';
+import { stuckLeaderFirst } from '../recovery/stuck-leader.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, masterOf, monitoringSentinels } from '../snapshot.ts';
 import { groupBy, list } from '../format.ts';
@@ -25,7 +26,7 @@ export const masterAddress: Rule = {
         severity: 'problem',
         what: `The sentinels report ${groups.size} masters: ${list(descriptions)}.`,
         why: 'Clients write to different masters, depending on the sentinel they query. Only the writes to one of them will survive.',
-        todo: {
+        todo: stuckLeaderFirst(snapshot) ?? {
           text: `After a failover, the sentinels agree within seconds, so run the doctor again. If they still disagree, reconfigure the sentinels that report an outdated master.${fix?.text ?? ''}`,
           commands: fix?.commands ?? [],
         },
