@@ -317,6 +317,19 @@ describe('optionsFromEnv()', () => {
     ['SSL_ENABLED=true', true],
     ['TLS_ENABLE=1', true],
     ['SENTINEL_MODE=true', true],
+    ['SENTINEL_1_HOST=s1 SENTINEL_1_PORT=26379 SENTINEL_2_HOST=s2', true],
+    ['SENTINEL_HOST_1=s1 SENTINEL_PORT_1=26379', true],
+    ['SENTINEL1=s1:26379 SENTINEL2_HOST=s2 SENTINEL_3_URL=tcp://s3 SENTINEL_HOST4=s4', true],
+    ['SENTINEL_HOST_PORT_PAIRS=s1:26379 SENTINEL_MASTER_SET=m', true],
+    ['PASSWORD_FILE=/run/secrets/redis', true],
+    ['SENTINEL_PASSWORD_FILE=/run/secrets/redis', false],
+    ['SENTINEL_ENABLED=false SENTINEL_1_HOST=s1', false],
+    ['SENTINEL_1_HOST= PASSWORD_FILE=', false],
+    [
+      'SENTINEL_1_PORT=tcp://10.0.0.1:26379 SENTINEL_1_SERVICE_HOST=10.0.0.1 SENTINEL_1_SERVICE_PORT=26379',
+      false,
+    ],
+    ['SENTINEL_1_PORT_26379_TCP_PORT=26379 SENTINEL_1_PORT_26379_TCP_ADDR=10.0.0.1', false],
     ['SSL_ENABLED=false SSL_CA=ca.pem', false],
     ['ENABLE_SSL=false SSL_CA=ca.pem', false],
     ['TLS_ENABLE=0 TLS_CA=ca.pem', false],
@@ -357,6 +370,33 @@ describe('optionsFromEnv()', () => {
     optionsFromEnv({ REDIS_HOST: 'r1', ...env });
     const advised = warn.mock.calls.map(([text]) => String(text).split('this setting is ')[1]);
     expect(advised).toEqual(advice ? [advice] : []);
+  });
+
+  it.each<[Record<string, string>, string?]>([
+    [{ REDIS_SENTINEL_1_HOST: 's1', REDIS_SENTINEL_1_PORT: '26379', REDIS_SENTINEL_2: 'redis://s2:26380/0' }],
+    [{ REDIS_SENTINEL_3_HOST: 's3' }, 'REDIS_SENTINELS.'],
+    [{ REDIS_SENTINEL_3: 's1:26381' }, 'REDIS_SENTINELS.'],
+    [{ REDIS_PASSWORD_FILE: 'a' }, 'SWITCHMASTER_NODE_PASSWORD_FILE.'],
+    [{ REDIS_PASSWORD_FILE: 'a', REDIS_PASSWORD: 'secret' }],
+    [{ REDIS_SENTINEL_PASSWORD_FILE: 'a', REDIS_PASSWORD: 'secret' }, 'SWITCHMASTER_SENTINEL_PASSWORD_FILE.'],
+    [{ REDIS_SENTINEL_PASSWORD_FILE: 'a', REDIS_SENTINEL_PASSWORD: 'secret' }],
+  ])('beside a list of sentinels, warns about %o only if it is not in effect', (env, advice) => {
+    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    optionsFromEnv({ REDIS_SENTINELS: 's1,s2:26380', ...env });
+    const advised = warn.mock.calls.map(([text]) => String(text).split('this setting is ')[1]);
+    expect(advised).toEqual(advice ? [advice] : []);
+  });
+
+  it('names the unsupported variables if there is no address', () => {
+    const env = {
+      REDIS_SENTINEL_1_HOST: 's1',
+      REDIS_SENTINEL_1_PORT: 'tcp://10.0.0.1:26379',
+      REDIS_SENTINEL_URL: 'redis://:secret@s1',
+      REDIS_PASSWORD_FILE: 'a',
+    };
+    expect(() => optionsFromEnv(env)).toThrow(
+      'or REDIS_HOST. REDIS_SENTINEL_1_HOST, REDIS_SENTINEL_URL, REDIS_PASSWORD_FILE are ignored',
+    );
   });
 
   it('names the variables to set if there is no address', () => {

@@ -5,7 +5,7 @@ import { parseAddressString, parseLocation, type Location } from './addresses.ts
 import type { ResolverOptions } from './types.ts';
 import { credentialOrigins, parseServerOptions, type ServerOptions } from './server.ts';
 import * as setting from './settings.ts';
-import { ignoredVariables } from './ignored-variables.ts';
+import { ignoredVariables, ignoredWithoutAddress } from './ignored-variables.ts';
 import { expandJsonAddresses } from './json-addresses.ts';
 import { splitUrls } from './url-parts.ts';
 import { formatDeploymentUrl, isUrl, parseSentinelUrl, splitAddresses } from './url.ts';
@@ -58,7 +58,8 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
   const sentinels = url ?? listedSentinels(env, settings);
   if (sentinels === undefined) {
     const hint = 'Set REDIS_SENTINELS (such as s1:26379,s2:26379), REDIS_URL or REDIS_HOST.';
-    throw new SwitchmasterError('INVALID_OPTION', `No Redis address was found in the environment. ${hint}`);
+    const message = ['No Redis address was found in the environment.', hint, ...ignoredWithoutAddress(env)];
+    throw new SwitchmasterError('INVALID_OPTION', message.join(' '));
   }
   const variable = url === undefined ? variableIn(env, 'sentinels') : urlVariableIn(env);
   const location = parseLocation(

@@ -95,9 +95,23 @@ export const sentinelLocations: Names = [
   'REDIS_SENTINEL_URL',
   'REDIS_SENTINEL_URLS',
   'REDIS_SENTINEL_SERVERS',
+  'REDIS_SENTINEL_HOST_PORT_PAIRS',
+  'REDIS_SENTINEL_MASTER_SET',
   'REDIS_SENTINEL_SERVICE',
   'REDIS_SENTINEL_SERVICE_NAME',
 ];
+
+const addressPart = '(HOST|HOSTNAME|IP|PORT|ADDR|ADDRESS|ENDPOINT|URI|URL)';
+
+/** Such as `REDIS_SENTINEL_1`, `REDIS_SENTINEL1_HOST` and `REDIS_SENTINEL_HOST_1`. */
+export const numberedSentinel: RegExp = new RegExp(
+  `^REDIS_SENTINELS?(_?\\d+(_${addressPart})?|_${addressPart}_?\\d+)$`,
+);
+
+export const passwordFiles: Readonly<Record<'node' | 'sentinel', Names>> = {
+  node: ['REDIS_PASSWORD_FILE'],
+  sentinel: ['REDIS_SENTINEL_PASSWORD_FILE'],
+};
 
 /** If one of these is off, the other variables for Sentinel are not meant to apply. */
 export const sentinelOptOuts: Names = [

@@ -1,7 +1,7 @@
 import type { ServerKind } from '../address.ts';
 import type { Location } from './addresses.ts';
 import { serverTexts, tlsTexts } from './settings.ts';
-import { unsupportedVariables } from './unsupported-variables.ts';
+import { unsupportedConnectionVariables, unsupportedVariables } from './unsupported-variables.ts';
 import { splitUrls, urlParts } from './url-parts.ts';
 import {
   envVarNamesFor,
@@ -40,6 +40,11 @@ export function ignoredUrls(env: Environment): string[] {
   const url = variableIn(env, 'url');
   if (url === undefined || valueOf(env, url).trim() === valueOf(env, source).trim()) return [];
   return ignored([url], `${source} is set. The URL's database, credentials and TLS are not used`);
+}
+
+/** Messages about the variables that are set but not applied, if no address was found. */
+export function ignoredWithoutAddress(env: Environment): string[] {
+  return ignored(unsupportedConnectionVariables(env), 'switchmaster does not read such variables');
 }
 
 function locationVariable(env: Environment): string {

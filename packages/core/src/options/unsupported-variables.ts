@@ -1,3 +1,4 @@
+import { formatAddress } from '../address.ts';
 import type { Location } from './addresses.ts';
 import * as foreign from './foreign-names.ts';
 import { onOrOff, tlsTexts, type ServerSettings } from './settings.ts';
@@ -23,6 +24,7 @@ export function unsupportedVariables(
   const isTlsOff = settings.node.tls === false || isAnyOff(env, foreign.tlsOptOuts);
   const all = [
     ...sessionSettings(settings, location),
+    ...passwordFiles(settings, location),
     ...tlsSwitches(settings, location),
     ...sentinelSettings(env, location),
     ...(isTlsOff ? [] : [tlsMode(settings, location), ...tlsFiles(env, settings, location)]),
@@ -33,6 +35,14 @@ export function unsupportedVariables(
   }));
 }
 
+/** The variables of other programs that are set, for the error that no address was found. */
+export function unsupportedConnectionVariables(env: Environment): string[] {
+  const files = Object.values(foreign.passwordFiles).flat();
+  return [...numberedSentinels(env), ...foreign.sentinelLocations, ...files].filter(
+    (name) => textOf(env, name) !== '',
+  );
+}
+
 function sessionSettings({ node, database }: DeploymentEnvironment, location: Location): Setting[] {
   const username = node.username ?? location.url?.credentials.username ?? 'default';
   const db = location.url?.database ?? database ?? 0;
@@ -40,6 +50,24 @@ function sessionSettings({ node, database }: DeploymentEnvironment, location: Lo
   return [
     { names: ['REDIS_USER'], isInEffect: (text) => text === username, instead: 'REDIS_USERNAME' },
     { names: databases, isInEffect: (text) => Number(text) === db, instead: 'REDIS_DB' },
+  ];
+}
+
+/** A container's entry point often reads such a file, and sets the password from it. */
+function passwordFiles({ node, sentinel }: DeploymentEnvironment, location: Location): Setting[] {
+  const { url } = location;
+  return [
+    {
+      names: foreign.passwordFiles.node,
+      isInEffect: () => Boolean(node.passwordFile ?? node.password ?? url?.credentials.password),
+      instead: 'SWITCHMASTER_NODE_PASSWORD_FILE',
+    },
+    {
+      names: ifSentinel(location, foreign.passwordFiles.sentinel),
+      isInEffect: () =>
+        Boolean(sentinel.passwordFile ?? sentinel.password ?? url?.sentinelCredentials?.password),
+      instead: 'SWITCHMASTER_SENTINEL_PASSWORD_FILE',
+    },
   ];
 }
 
@@ -83,7 +111,7 @@ function tlsFiles(
   });
 }
 
-function sentinelSettings(env: Environment, { kind }: Location): Setting[] {
+function sentinelSettings(env: Environment, { kind, addresses }: Location): Setting[] {
   const usesSentinel = kind === 'sentinel';
   const isOff = isAnyOff(env, foreign.sentinelOptOuts);
   return [
@@ -93,7 +121,27 @@ function sentinelSettings(env: Environment, { kind }: Location): Setting[] {
       names: isOff ? [] : [...foreign.sentinelModes, ...foreign.sentinelLocations],
       isInEffect: () => usesSentinel,
     },
+    {
+      names: isOff ? [] : numberedSentinels(env),
+      isInEffect: (text) => usesSentinel && isListed(text, addresses),
+      instead: 'REDIS_SENTINELS',
+    },
   ];
+}
+
+/** For a Service named redis-sentinel-1, Kubernetes sets `REDIS_SENTINEL_1_PORT` to a value like tcp://10.0.0.1:26379. */
+function numberedSentinels(env: Environment): string[] {
+  const isFromKubernetes = (name: string): boolean =>
+    name.endsWith('_PORT') && textOf(env, name).includes('://');
+  return Object.keys(env)
+    .filter((name) => foreign.numberedSentinel.test(name) && !isFromKubernetes(name))
+    .sort();
+}
+
+/** Whether a host, port, address or URL belongs to one of `addresses`. */
+function isListed(text: string, addresses: Location['addresses']): boolean {
+  const part = text.replace(/^.*(:\/\/|@)/, '').replace(/[/?#].*/, '');
+  return addresses.some((one) => [one.host, String(one.port), formatAddress(one)].includes(part));
 }
 
 /** A file that also serves a standalone node keeps its settings for Sentinel, which are not meant to apply. */
