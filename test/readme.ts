@@ -4,6 +4,7 @@
  * - Each `ts` code block is a complete module that exits by itself.
  * - `['s1:26379', 's2:26379', 's3:26379']` or `['127.0.0.1:26379']` is replaced with the addresses of the test's sentinels.
  * - `console.log(…); // text` means that the example must print `text`.
+ * - No example may cause a warning about an ignored setting.
  */
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -13,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
-import { vi } from 'vitest';
+import { afterAll, expect, onTestFinished, TestRunner, vi } from 'vitest';
 import { withSentinels, type Example } from './examples.ts';
 
 export { parseExamples, type Example } from './examples.ts';
@@ -64,6 +65,7 @@ export async function runExample({ code }: Example, options: RunOptions): Promis
     /(?<=\bfrom )'(.*)'/g,
     (_, name: string) => `'${resolveImport(name, [from, ...alsoFrom])}'`,
   );
+  forbidIgnoredSettings();
   return await withTempFolder(inside, async (folder) => {
     const file = join(folder, 'example.ts');
     await writeFile(file, source);
@@ -77,6 +79,22 @@ export async function runExample({ code }: Example, options: RunOptions): Promis
     } finally {
       log.mockRestore();
     }
+  });
+}
+
+/** Listens until the end of the test or suite, because a Nest module reads its options only when a test starts it. */
+function forbidIgnoredSettings(): void {
+  const ignored: string[] = [];
+  const record = ({ code, message }: NodeJS.ErrnoException): void => {
+    if (code === 'SWITCHMASTER_SETTING_IGNORED') ignored.push(message);
+  };
+  process.on('warning', record);
+  const atEnd = TestRunner.getCurrentTest() ? onTestFinished : afterAll;
+  atEnd(async () => {
+    // Node.js emits a warning in the next tick.
+    await new Promise((resolve) => process.nextTick(resolve));
+    process.off('warning', record);
+    expect(ignored, 'the warnings of an example').toEqual([]);
   });
 }
 
