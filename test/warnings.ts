@@ -12,6 +12,13 @@ export function allowWarning(pattern: RegExp): void {
   checkWarnings((messages) => expect(messages.filter((message) => !pattern.test(message))).toEqual([]));
 }
 
+/** Returns the process warnings that `run` emits, and does not print them. */
+export function warningsOf(run: () => unknown): string[] {
+  using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  run();
+  return warn.mock.calls.map(([warning]) => String(warning));
+}
+
 function checkWarnings(check: (messages: string[]) => void): void {
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => {

@@ -1,8 +1,9 @@
 // `@switchmaster/core/internal`: for the other switchmaster packages only. It may change in any release.
 
 export { clientLeases } from './adapter/client-leases.ts';
+export { resolverNamesIn, warnOfResolverOptions } from './adapter/misplaced-options.ts';
 export { logRestrictions, preloadSettings } from './adapter/preload.ts';
-export { nextId } from './cross-copy.ts';
+export { nextId, resolverOrigins } from './cross-copy.ts';
 export { debug } from './debug.ts';
 export { minDownAfterMs } from './guard/blockers.ts';
 export { decodeRaisedDownAfter } from './guard/down-after-override.ts';

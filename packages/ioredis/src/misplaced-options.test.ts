@@ -1,3 +1,5 @@
+import { expectWarnings, warningsOf } from '@switchmaster/test-support/warnings';
+import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { createRedis, sentinelConnection } from './index.ts';
 
@@ -23,4 +25,27 @@ test('the error for misplaced options shows where they go', () => {
   expect(() => createRedis(deployment, deployment as object)).toThrow(
     /`sentinels`.*`name`.*first argument of createRedis/,
   );
+});
+
+const url = 'redis+sentinel://127.0.0.1:1/mymaster';
+const lazy = (options: object): object => ({ lazyConnect: true, ...options });
+
+test.each<[string, (options: object) => unknown]>([
+  ['switchOn', (options) => createRedis(url, lazy(options))],
+  ['hold', (options) => createRedis(url, lazy({})).duplicate(options)],
+  ['onMinority', (options) => sentinelConnection(url, options)],
+  ['guard', (options) => new Redis({ ...sentinelConnection(url), ...lazy(options) })],
+])("`%s` among the client's options causes one warning", (name, create) => {
+  const createOne = (): unknown => create({ [name]: 'any value' });
+  expect(warningsOf(createOne)).toEqual([
+    expect.stringMatching(new RegExp(`^\`${name}\` is ignored.*write { url, ${name} }`)),
+  ]);
+  expect(warningsOf(createOne)).toEqual([]);
+});
+
+test('one object may be both arguments, and `name` is an option of ioredis', () => {
+  expectWarnings();
+  const options = { url, switchOn: 'announcement' } as const;
+  const client = createRedis(options, lazy(options));
+  expect(client.duplicate({ name: 'other' }).status).toBe('wait');
 });

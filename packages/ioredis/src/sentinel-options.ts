@@ -48,6 +48,9 @@ export const optionNames: Readonly<Record<string, string>> = {
   'sentinel.tls': 'sentinelTLS',
 };
 
+/** The resolver options whose names ioredis has too. */
+export const libraryNames: readonly string[] = ['name', 'sentinels'];
+
 /** Translates ioredis' Sentinel options into resolver options. `providers` replace the fixed credentials. */
 export function resolverOptions(
   options: SentinelOptions,

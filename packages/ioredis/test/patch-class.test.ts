@@ -36,11 +36,19 @@ describe('the failover options', () => {
     { hold: { timeoutMs: 900 } },
     { onMinority: 'hold' },
     { discoveryTimeoutMs: 900 },
+    { connectTimeoutMs: 900 },
+    { commandTimeoutMs: 900 },
   ])('%j reaches a resolver that only equal clients share', (own) => {
     const { options } = create(own);
     expect(resolverOptions(options)).toMatchObject(own);
     expect(sourceFor(options)).toBe(sourceFor(create(structuredClone(own)).options));
     expect(sourceFor(options)).not.toBe(sourceFor(create({}).options));
+  });
+
+  test('any other resolver option causes a warning, unless it is in effect, and the hook still applies', () => {
+    expectWarnings(/^`guard` is ignored.*The preload hook does not take it\. Use createRedis\(\)/);
+    const { options } = create({ guard: true, password: 'secret', node: { password: 'secret' } });
+    expect(options.Connector).toBe(SentinelConnector);
   });
 
   test('an invalid one gets the default, and the hook still applies', () => {

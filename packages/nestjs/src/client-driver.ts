@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { inspect } from 'node:util';
 import type { Credentials, Resolver, ServerOptions } from '@switchmaster/core';
+import { resolverNamesIn } from '@switchmaster/core/internal';
 
 /**
  * Tells the module how to create, connect and close the clients of a library. `ioredis()` from
@@ -35,6 +36,16 @@ export interface ClientDriver<Client extends object = object> {
 export function fingerprintOf(...options: object[]): { readonly fingerprint: string } {
   const text = inspect(options, { depth: 4, sorted: true });
   return { fingerprint: createHash('sha256').update(text).digest('hex') };
+}
+
+/** What a built-in driver tells the module about its options. */
+export interface MisplacedNames {
+  /** The names of the resolver options among them. */
+  readonly resolverNames?: readonly string[];
+}
+
+export function misplacedNamesOf(options: object): MisplacedNames {
+  return { resolverNames: resolverNamesIn(options) };
 }
 
 const methods = ['create', 'connect', 'onError', 'close', 'destroy'] as const;

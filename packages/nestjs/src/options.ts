@@ -79,6 +79,9 @@ export interface ParsedOptions {
   readonly onClientCreated: SwitchmasterOptions['onClientCreated'];
 }
 
+/** Where the options of a connection's resolver belong, for messages. */
+export const resolverOptionsPlace = 'the options of forRoot() or forRootAsync(), beside `client`';
+
 const moduleOptionNames = [
   'client',
   'startup',

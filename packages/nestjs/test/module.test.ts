@@ -2,6 +2,7 @@ import { Injectable, Scope, type DynamicModule } from '@nestjs/common';
 import { LazyModuleLoader } from '@nestjs/core';
 import { EventEmitter2, EventEmitterModule } from '@nestjs/event-emitter';
 import { isResolver, type Resolver } from '@switchmaster/core';
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import {
   eventually,
   expectNoLeaks,
@@ -24,6 +25,7 @@ import {
   type SwitchmasterOptionsFactory,
 } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
+import { nodeRedis } from '../src/node-redis/index.ts';
 import { type Application, inert, InertClient, moduleOf, start } from './applications.ts';
 
 let cluster: Cluster;
@@ -321,6 +323,31 @@ describe('onClientCreated', () => {
     const root = SwitchmasterModule.forRoot(options({ client: inert(), onClientCreated }));
     await expect(start([root])).rejects.toThrow('hook failed');
     expect(clients).toMatchObject([{ isClosed: true }]);
+  });
+});
+
+type Driver = (options: object) => SwitchmasterOptions['client'];
+
+describe.each([
+  ['ioredis', ioredis as Driver, 'roleIntervalMs'],
+  ['nodeRedis', nodeRedis as Driver, 'refreshIntervalMs'],
+])('a resolver option in %s()', (_, driver, name) => {
+  test('causes a warning, unless the connection has the same value', async () => {
+    expectWarnings(new RegExp(`^\`${name}\` is ignored.*Move it to the options of forRoot`));
+    const client = driver({ [name]: 700, switchOn: 'announcement' });
+    await using running = await start([
+      SwitchmasterModule.forRoot(options({ switchOn: 'announcement', client })),
+    ]);
+    expect(await running.app.get<Redis>(getRedisToken()).ping()).toBe('PONG');
+  });
+
+  test.each([
+    ['`sentinels`, `name`', {}, { name: 'mymaster', sentinels: ['s1'] }],
+    ['`url`', {}, { url: 'redis://r1' }],
+    ['`name`', { sentinels: ['s1'] }, { name: 'mymaster' }],
+  ])('is named in the error if the connection lacks %s', async (missing, own, misplaced) => {
+    const root = SwitchmasterModule.forRoot({ ...own, client: driver(misplaced) } as SwitchmasterOptions);
+    await expect(start([root])).rejects.toThrow(`Move ${missing} to the options of forRoot()`);
   });
 });
 

@@ -1,5 +1,6 @@
+import { expectWarnings, warningsOf } from '@switchmaster/test-support/warnings';
 import { expect, test } from 'vitest';
-import { createClient, createClientPool } from './index.ts';
+import { createClient, createClientPool, createSentinel } from './index.ts';
 
 const deployment = { name: 'mymaster', sentinels: [] };
 
@@ -7,4 +8,40 @@ test('the error for misplaced options shows where they go', () => {
   const options = { ...deployment, database: 1, RESP: 3 };
   expect(() => createClient(options)).toThrow('createClient({ … }, { database, RESP })');
   expect(() => createClientPool(options)).toThrow('createClientPool({ … }, { database, RESP })');
+});
+
+const url = 'redis+sentinel://127.0.0.1:1/mymaster';
+const sentinelRootNodes = [{ host: '127.0.0.1', port: 1 }];
+const sentinelWith = (options: object): unknown =>
+  createSentinel({ name: 'mymaster', sentinelRootNodes, ...options });
+
+test.each<[string, (options: object) => unknown, string]>([
+  ['sentinel', (options) => createClient(url, options), 'write { url, sentinel }'],
+  ['node', (options) => createClient(url).duplicate(options), 'write { url, node }'],
+  ['backoff', (options) => createClientPool(url, options), 'write { url, backoff }'],
+  ['mapAddress', (options) => createClientPool(url, {}, options), 'write { url, mapAddress }'],
+  ['guard', sentinelWith, 'Use createClient'],
+  ['prefer', sentinelWith, 'Use createClient'],
+  ['switchOn', (nodeClientOptions) => sentinelWith({ nodeClientOptions }), 'to the top level'],
+  [
+    'commandTimeoutMs',
+    (sentinelClientOptions) => sentinelWith({ sentinelClientOptions }),
+    'to the top level',
+  ],
+])("`%s` among the client's options causes one warning", (name, create, fix) => {
+  const createOne = (): unknown => create({ [name]: 'any value' });
+  expect(warningsOf(createOne)).toEqual([
+    expect.stringMatching(new RegExp(`^\`${name}\` is ignored.*${fix}`)),
+  ]);
+  expect(warningsOf(createOne)).toEqual([]);
+});
+
+test('an option that is in effect, or that node-redis has too, causes no warning', () => {
+  expectWarnings();
+  const options = { name: 'mymaster', sentinels: sentinelRootNodes, node: { password: 'secret' } };
+  const prefer = (): never[] => [];
+  expect(createClient(options, options).isOpen).toBe(false);
+  createClient(url, { name: 'worker', prefer } as object);
+  sentinelWith({ ...options, nodeClientOptions: { ...options.node, name: 'worker' }, hold: false });
+  sentinelWith({ prefer, readReplicas: true });
 });

@@ -19,6 +19,7 @@ test.each(['index.ts', 'client.ts'])('%s has the published exports', (file) => {
     'ReconnectStrategy',
     'SentinelClient',
     'SentinelCommands',
+    'SentinelFailoverOptions',
     'SentinelMethods',
     'SocketOptions',
     'SwitchmasterClientOptions',

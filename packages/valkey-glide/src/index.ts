@@ -1,5 +1,5 @@
 import type { Deployment, Resolver } from '@switchmaster/core';
-import { checkFirstArgument } from '@switchmaster/core/internal';
+import { checkFirstArgument, warnOfResolverOptions } from '@switchmaster/core/internal';
 import type { GlideClient } from '@valkey/valkey-glide';
 import { Calls } from './calls.ts';
 import { createFacade } from './methods.ts';
@@ -25,5 +25,6 @@ export type { GlideOptions } from './options.ts';
  */
 export function createGlideClient(source: Resolver | Deployment, options: GlideOptions = {}): GlideClient {
   checkFirstArgument(source, 'createGlideClient');
+  warnOfResolverOptions(options, source);
   return createFacade(new Calls(source, options));
 }

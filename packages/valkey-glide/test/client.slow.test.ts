@@ -1,4 +1,5 @@
 import { createResolver, type Resolver } from '@switchmaster/core';
+import { warningsOf } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import {
   Batch,
@@ -172,6 +173,13 @@ describe('without a resolver', () => {
     const client = connect({}, `redis://${host}:${port}/2`);
     expect(await client.customCommand(['CLIENT', 'INFO'])).toContain(' db=2 ');
   });
+});
+
+test('a resolver option in the second argument causes a warning', () => {
+  const options: object = { discoveryTimeoutMs: 5, name: cluster.name };
+  expect(warningsOf(() => createGlideClient(resolver, options).close())).toEqual([
+    expect.stringMatching(/^`discoveryTimeoutMs` is ignored.*Move it to createResolver/),
+  ]);
 });
 
 test('invalid options throw synchronously', () => {

@@ -35,6 +35,8 @@ describe("the failover options among a library's options", () => {
     hold: false,
     onMinority: 'hold',
     discoveryTimeoutMs: 900,
+    connectTimeoutMs: 800,
+    commandTimeoutMs: 700,
   } as const;
 
   it('are the only ones that are picked', () => {
@@ -49,6 +51,8 @@ describe("the failover options among a library's options", () => {
     ['hold', ''],
     ['onMinority', null],
     ['discoveryTimeoutMs', '900'],
+    ['connectTimeoutMs', 0],
+    ['commandTimeoutMs', '900'],
   ])('lose only `%s` if it is %j, with one warning', (name, value) => {
     expectWarnings(new RegExp(`\`${name}\` is ignored, and the default applies`));
     const options = { ...valid, [name]: value };

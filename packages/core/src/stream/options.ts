@@ -11,9 +11,10 @@ import {
   type DurableOptions,
   type ReadReplicasOptions,
 } from '../options/client.ts';
+import { resolverNames } from '../options/names.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/state/follower.ts';
-import { checkResolver, duration, flag, invalid, knownKeys, oneOf, show } from '../validate.ts';
+import { checkResolver, duration, flag, invalid, knownKeys, oneOf, show, type Hint } from '../validate.ts';
 import type { Credentials } from '../auth/credentials.ts';
 
 /** Returns the credentials that the client would use for a new connection. */
@@ -120,6 +121,9 @@ const optionNames = Object.keys({
   durable: 0,
   readReplicas: 0,
   credentials: 0,
+} satisfies Record<keyof FailoverStreamOptions, 0>);
+
+const adapterOptionNames = Object.keys({
   connectTimeoutMs: 0,
   failFast: 0,
   onWaiting: 0,
@@ -135,7 +139,20 @@ const optionNames = Object.keys({
   onSent: 0,
   onReceived: 0,
   scheduleDial: 0,
-} satisfies Record<keyof AdapterStreamOptions, 0>);
+} satisfies Record<Exclude<keyof AdapterStreamOptions, keyof FailoverStreamOptions>, 0>);
+
+const forResolver: Hint = (keys) => `use createResolver({ ${keys} })`;
+
+/** The options for adapters are accepted, but the error does not offer them. */
+function checkNames(options: unknown): void {
+  const isObject = typeof options === 'object' && options !== null;
+  const others = isObject
+    ? Object.fromEntries(Object.entries(options).filter(([key]) => !adapterOptionNames.includes(key)))
+    : options;
+  knownKeys(others, 'createFailoverStream()', optionNames, (key) =>
+    resolverNames.includes(key) ? forResolver : undefined,
+  );
+}
 
 /**
  * `earlierWrites` are those of the stream that this one replaces.
@@ -148,7 +165,7 @@ export function parseStreamOptions(
   earlierWrites: RecentWrites | undefined,
 ): EngineOptions {
   checkResolver(resolver, 'connect', 'createFailoverStream()');
-  knownKeys(options, 'createFailoverStream()', optionNames);
+  checkNames(options);
   const { previous: _, ...own } = options;
   const { durable, readReplicas, masterTimeoutMs, database = resolver.database ?? 0 } = options;
   if (!Number.isInteger(database) || database < 0)

@@ -1,10 +1,10 @@
 import { formatAddress } from '@switchmaster/core';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
-import { debug } from '@switchmaster/core/internal';
+import { debug, failoverOptionNames, warnOfResolverOptions } from '@switchmaster/core/internal';
 import { hookConstructor } from '../constructor-hook.ts';
 import type { Client, RedisClass } from '../internals.ts';
 import { roleOf } from '../options.ts';
-import { optionNames, sentinelAddresses } from '../sentinel-options.ts';
+import { libraryNames, optionNames, resolverOptions, sentinelAddresses } from '../sentinel-options.ts';
 import { sourceFor } from './leases.ts';
 import { SentinelConnector, type SentinelClientOptions } from './sentinel-connector.ts';
 
@@ -43,6 +43,12 @@ export function patchClass(Class: RedisClass, library: string, log: Log): boolea
   return true;
 }
 
+const placement = {
+  applied: [...libraryNames, ...failoverOptionNames],
+  fix: (): string =>
+    'The preload hook does not take it. Use createRedis(), and pass it in the first argument.',
+};
+
 function replaceConnector(client: ConstructingClient, library: string, log: Log): void {
   const { options } = client;
   // A duplicate inherits the connector, but may have other options.
@@ -53,6 +59,7 @@ function replaceConnector(client: ConstructingClient, library: string, log: Log)
     const nodes = roleOf(options.role) === 'master' ? 'the master' : 'the replicas of';
     const { lease } = sourceFor(options);
     const sentinels = sentinelAddresses(options).map(formatAddress).join(', ');
+    warnOfResolverOptions(options, resolverOptions(options), placement);
     options.Connector = SentinelConnector;
     // The lease is normally released when a connection ends. This covers a client that ends without ever connecting.
     client.on('end', () => lease.release(client));

@@ -1,6 +1,8 @@
-import { createResolver, type Resolver } from '@switchmaster/core';
+import { createResolver, SwitchmasterError, type Resolver } from '@switchmaster/core';
 import { clientCredentials, withClientDefaults } from '@switchmaster/core/adapter';
-import type { ParsedOptions } from '../options.ts';
+import { resolverNamesIn } from '@switchmaster/core/internal';
+import type { MisplacedNames } from '../client-driver.ts';
+import { resolverOptionsPlace, type ParsedOptions } from '../options.ts';
 
 /**
  * Creates a connection's resolver. The resolver authenticates to the nodes with the current credentials of
@@ -10,6 +12,7 @@ export function createConnectionResolver(
   { resolver: options, client: driver }: ParsedOptions,
   getClient: () => object | undefined,
 ): Resolver {
+  if (driver !== false) rejectMisplacedAddress(options, driver as MisplacedNames);
   if (driver === false || driver.nodeOptions === undefined) return createResolver(options);
   const { username, password, credentials, tls } = driver.nodeOptions;
   // If both the URL and the client's options contain credentials, the resolver uses those from the URL,
@@ -21,6 +24,22 @@ export function createConnectionResolver(
     return (client && driver.credentialsOf?.(client)) ?? { username, password };
   });
   return createResolver(withClientDefaults(options, { credentials: credentials ?? current, tls }));
+}
+
+/** `createResolver()` would only report that a required option is undefined. */
+function rejectMisplacedAddress(options: object, { resolverNames: inClient = [] }: MisplacedNames): void {
+  const own = resolverNamesIn(options);
+  const lacksAddress = !own.some(isAddress) && inClient.some(isAddress);
+  const lacksName =
+    Array.isArray(Reflect.get(options, 'sentinels')) && !own.includes('name') && inClient.includes('name');
+  if (!lacksAddress && !lacksName) return;
+  const names = inClient.filter((name) => !own.includes(name)).map((name) => `\`${name}\``);
+  const message = `The client's options cannot configure the resolver. Move ${names.join(', ')} to ${resolverOptionsPlace}.`;
+  throw new SwitchmasterError('INVALID_OPTION', message);
+}
+
+function isAddress(name: string): boolean {
+  return ['sentinels', 'nodes', 'url'].includes(name);
 }
 
 function hasUrlCredentials(options: object): boolean {

@@ -1,3 +1,5 @@
+import { expectWarnings } from '@switchmaster/test-support/warnings';
+import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { sentinelTransport } from './index.ts';
 
@@ -6,4 +8,10 @@ const deployment = { name: 'mymaster', sentinels: [] };
 test('the error for misplaced options shows where they go', () => {
   const options = { ...deployment, db: 1 };
   expect(() => sentinelTransport(options)).toThrow('sentinelTransport({ … }, { db })');
+});
+
+test('a resolver option in the second argument causes a warning', () => {
+  expectWarnings(/^`roleIntervalMs` is ignored.*the first argument/);
+  const { options } = sentinelTransport('redis://127.0.0.1:1', { roleIntervalMs: 5 } as object);
+  expect(new Redis({ ...(options as object), lazyConnect: true }).status).toBe('wait');
 });

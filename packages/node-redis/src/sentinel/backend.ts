@@ -5,6 +5,7 @@ import type { Command, LeaseBackend } from '../internals.ts';
 import { clientClosedError, respOf, type Library } from '../library.ts';
 import { Connections, type NodeType } from './connections.ts';
 import type { LeaseKind } from './lease-pool.ts';
+import { warnOfMisplacedOptions } from './misplaced-options.ts';
 import type { NodeConnection } from './node-connection.ts';
 import {
   optionNames,
@@ -56,6 +57,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     this.#library = library;
     this.#config = parseSentinelOptions(this.#isClient ? options : withoutIgnoredOptions(options));
     this.#resolverLease = new ResolverLease(this.#config.resolver);
+    this.warnOfMisplaced(options);
     this.#owner = owner;
     this.keyPrefix = this.#config.keyPrefix;
   }
@@ -141,6 +143,10 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     const connection = await leases.acquire(kind);
     let released: Promise<void> | undefined;
     return { connection, release: () => (released ??= leases.release(connection)) };
+  }
+
+  warnOfMisplaced(options: Partial<SentinelOptions>): void {
+    warnOfMisplacedOptions(options, this.#config.resolver);
   }
 
   execute<T>(command: Command<T>, { connection }: LeaseHandle): Promise<T> {

@@ -82,6 +82,8 @@ function duplicateMethod(self: Sentinel, backend: Backend): (this: View, overrid
       names.every((one) => sharedOptions.has(one) || isFailoverOption(one));
     if (isSentinel) return duplicate.call(this, overrides);
     for (const name of names.filter(isFailoverOption)) warnOfSharedResolver(name);
+    // An ordinary client applies `prefer`.
+    backend.warnOfMisplaced({ ...overrides, prefer: undefined } as object);
     return clientFor(this, backend.connections.master.client).duplicate(overrides);
   };
 }

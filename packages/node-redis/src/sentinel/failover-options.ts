@@ -5,9 +5,12 @@ import type { ResolverOptions } from '@switchmaster/core';
  * and `boolean`, so those types are accepted, and the values are checked at run time.
  */
 export type SentinelFailoverOptions = {
-  [Name in keyof Pick<ResolverOptions, 'switchOn' | 'hold' | 'onMinority' | 'discoveryTimeoutMs'>]: Widened<
-    ResolverOptions[Name]
-  >;
+  [
+    Name in keyof Pick<
+      ResolverOptions,
+      'switchOn' | 'hold' | 'onMinority' | 'discoveryTimeoutMs' | 'connectTimeoutMs' | 'commandTimeoutMs'
+    >
+  ]: Widened<ResolverOptions[Name]>;
 };
 
 /** `string & {}` keeps the editor's suggestions. */

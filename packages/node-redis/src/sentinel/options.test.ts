@@ -78,6 +78,8 @@ test.each([
   ['hold', false],
   ['onMinority', 'hold'],
   ['discoveryTimeoutMs', 900],
+  ['connectTimeoutMs', 900],
+  ['commandTimeoutMs', 900],
 ])('passes `%s` to the resolver, and not to the clients', (name, value) => {
   const { resolver, client } = parse({ [name]: value });
   expect(resolver).toHaveProperty(name, value);
