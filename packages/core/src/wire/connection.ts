@@ -29,6 +29,9 @@ interface PendingReply {
 /** Far above any real deployment. A flood of push messages would starve the event loop. */
 const maxPushesPerSecond = 5000;
 
+/** Shared, because capturing a stack trace would add to the cost of every client's connection. */
+const detached = new SwitchmasterError('CLOSED', 'The socket was detached from this connection.');
+
 /** A minimal RESP client on one socket. Every command has a timeout. */
 export class Connection {
   /** When data was last received. */
@@ -224,10 +227,7 @@ export class Connection {
     this.#signal.removeEventListener('abort', this.#onAbort);
     socket.off('data', this.#onData).off('close', this.#onSocketClose).off('error', this.#onSocketError);
     socket.ref();
-    this.#closedBy = this.#error(
-      'CLOSED',
-      'is no longer available on this connection: the socket was detached',
-    );
+    this.#closedBy = detached;
     return socket;
   }
 
