@@ -13,6 +13,7 @@ import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/state/follower.ts';
 import { factsOf } from './facts.ts';
 import type { AdapterStreamOptions } from './options.ts';
+import { mayPostponeMove, postpone } from './postponed-moves.ts';
 import { ServerSocket, type SocketOwner } from './server-socket.ts';
 
 /** The stream of a driver. */
@@ -39,6 +40,7 @@ export class Driver implements SocketOwner {
   #isPerforming = false;
   #isWakeScheduled = false;
   #isPaused = false;
+  #postponedMove: Event | undefined;
   #cancelTimer: (() => void) | undefined;
 
   constructor(
@@ -82,6 +84,15 @@ export class Driver implements SocketOwner {
     return { commands: own.commands + commands, bytes: own.bytes + bytes };
   }
 
+  /** Only a caller that schedules its dials, such as the proxy, has enough streams to gain from a postponed move. */
+  move(connection: Connection): void {
+    const event: Event = { type: 'move', connection };
+    if (!this.options.scheduleDial || this.#postponedMove || !mayPostponeMove(this.engine))
+      return this.dispatch(event);
+    this.#postponedMove = event;
+    postpone(this.#wake);
+  }
+
   dispatch(event: Event): void {
     this.#client.onSocketEvent(event.type);
     this.#handle(event);
@@ -122,6 +133,9 @@ export class Driver implements SocketOwner {
   }
 
   #handle(event: Event): void {
+    const move = this.#postponedMove;
+    this.#postponedMove = undefined;
+    if (move) this.#handle(move);
     applyDueHolds();
     for (const effect of handle(this.engine, event, now())) this.#effects.push(effect);
   }

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { stat } from 'node:fs/promises';
 import { Duplex } from 'node:stream';
 import { eventually } from '@switchmaster/testing';
-import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { now } from '../../src/clock.ts';
 import { createFailoverStream, type Follower, type Resolver } from '../../src/index.ts';
 import { scheduleHold } from '../../src/event-loop/due-holds.ts';
@@ -100,4 +100,40 @@ test.each(['end', 'error'])('nothing is sent between the socket events `%s` and 
   await iteration();
   await fullPoll();
   expect(sent).toBe(0);
+});
+
+describe('a held stream that schedules its dials', () => {
+  /** Moves the stream after the client has sent `before`, and received `reply`. The new master never accepts. */
+  async function moved(before = '', reply = '') {
+    const scheduleDial = vi.fn<(dial: () => Promise<void>) => Promise<void>>((dial) => dial());
+    const { stream, socket, written, followers } = await setUp({ scheduleDial });
+    stream.resume().write(before);
+    await eventually(() => expect(written.join('')).toContain(before));
+    if (reply) await Promise.all([once(stream, 'data'), socket.emit('data', Buffer.from(reply))]);
+    scheduleDial.mockClear().mockImplementation(() => new Promise(() => {}));
+    followers[0]?.hold('failover');
+    followers[0]?.move({ host: 'next', port: 6379 }, 'promotion');
+    return { stream, socket, written, dials: () => scheduleDial.mock.calls.length };
+  }
+
+  test('moves later if it is idle', async () => {
+    const { socket, dials } = await moved();
+    expect([dials(), socket.destroyed]).toEqual([0, false]);
+    await eventually(() => expect([dials(), socket.destroyed]).toEqual([1, true]));
+  });
+
+  test('moves at once when its client writes', async () => {
+    const { stream, written, dials } = await moved();
+    stream.cork();
+    stream.write('SET a 1\r\n');
+    stream.uncork();
+    expect([dials(), written]).toEqual([1, []]);
+  });
+
+  test.each([
+    ['has a command in flight', 'GET a\r\n', ''],
+    ['is subscribed', 'SUBSCRIBE a\r\n', '*3\r\n$9\r\nsubscribe\r\n$1\r\na\r\n:1\r\n'],
+  ])('moves at once if it %s', async (_, before, reply) => {
+    expect((await moved(before, reply)).dials()).toBe(1);
+  });
 });
