@@ -18,6 +18,8 @@ import {
 
 /** The leader sends a hello message at its first tick after the announcement. */
 const firstHelloMs = 102;
+/** A sentinel demotes a second master after four hello periods. */
+const staleAfterMs = 8000;
 
 function wasSilent({ simulation: { world } }: Loss, name: string, from: number, to: number): boolean {
   return world.network.faults.has(client, name, from, to);
@@ -44,17 +46,18 @@ function followsFullWait(loss: Loss): boolean {
   return isInterrupted && repliedAt >= startedAt + stallMs;
 }
 
-/** Whether a host was silent at the leader's first hello message, and a sentinel that missed it demoted the new master. */
+/** Whether a sentinel missed the leader's first hello message, returned more than 8 s after the promotion, and demoted the new master. */
 function precedesStaleDemotion(loss: Loss): boolean {
-  const {
-    simulation: { world },
-    run,
-    undone,
-  } = loss;
-  const { announcedAt = Infinity } = undone?.failover ?? {};
-  return (
-    world.sentinels.some(({ name }) => wasSilent(loss, name, announcedAt, announcedAt + firstHelloMs)) &&
-    world.conversions.some(({ name, at }) => name === run.node.name && at > Math.max(run.at, announcedAt))
+  const { simulation, run, undone } = loss;
+  if (!undone?.failover) return false;
+  const { announcedAt } = undone.failover;
+  const staleAt = undone.at + staleAfterMs;
+  return simulation.world.conversions.some(
+    ({ name, by, at }) =>
+      name === run.node.name &&
+      at > Math.max(run.at, announcedAt, staleAt) &&
+      wasSilent(loss, by, announcedAt, announcedAt + firstHelloMs) &&
+      wasSilent(loss, by, staleAt, at),
   );
 }
 

@@ -46,6 +46,8 @@ export interface TriggeredFault {
 interface Conversion {
   readonly name: string;
   readonly of: string;
+  /** The sentinel's name. */
+  readonly by: string;
   readonly at: number;
 }
 

@@ -186,7 +186,7 @@ export class MonitoredNode {
     if (now - Math.max(this.#roleSince, this.#lastDownAt) <= afterMs) return;
     this.send(() => {
       const { name, isMaster, now: at } = this.node;
-      if (isMaster) world.conversions.push({ name, of: master.node.name, at });
+      if (isMaster) world.conversions.push({ name, of: master.node.name, by: this.#sentinel.name, at });
       this.node.replicate(master.node.name);
     });
     this.#sentinel.announce(channel, this.node.name);
