@@ -1,5 +1,7 @@
 import { createServers, formatAddress } from '@switchmaster/core';
 import {
+  eventually,
+  type FakeNode,
   type FakeSentinel,
   type InstanceFields,
   startFakeNode,
@@ -9,7 +11,7 @@ import { describe, expect, it } from 'vitest';
 import { awaitAnnouncement } from '../src/switchover/announcement.ts';
 import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
 import { requestFailover } from '../src/switchover/leader.ts';
-import { abortFailover, awaitPromotion, failOver } from '../src/switchover/promotion.ts';
+import { abortFailover, awaitPromotion, failOver, rollback } from '../src/switchover/promotion.ts';
 import { replaceLeader } from '../src/switchover/takeover.ts';
 import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
 
@@ -30,9 +32,9 @@ function commandsOf({ received }: FakeSentinel, prefix: string): string[] {
 }
 
 /** Makes every command fail without a reply. The port stays in use, so that no other server gets it. */
-function stop(sentinel: FakeSentinel): void {
-  sentinel.reply('*', () => {
-    sentinel.dropConnections();
+function stop(server: FakeSentinel | FakeNode): void {
+  server.reply('*', () => {
+    server.dropConnections();
     return '';
   });
 }
@@ -258,5 +260,35 @@ describe.concurrent('after the promotion, a leader', () => {
     fakes.announce();
     expect(await awaitAnnouncement(fakes.context)).toContain('2 of 3 sentinels');
     expect(commandsOf(fakes.leader, 'SENTINEL GET-MASTER')).toEqual([]);
+  });
+});
+
+describe.concurrent('a rollback while no server replies', () => {
+  const serversOf = ({ leader, second, third, candidate }: Fakes) => [leader, second, third, candidate];
+
+  it('waits, and continues with the promotion that has been announced meanwhile', async () => {
+    await using fakes = await startPromoted();
+    for (const server of serversOf(fakes)) stop(server);
+    const aborting = abortFailover(fakes.context);
+    await eventually(() => expect(commandsOf(fakes.third, 'SENTINEL').length).toBeGreaterThan(2));
+    fakes.announce();
+    for (const server of serversOf(fakes)) server.reply('*', undefined);
+    expect(await aborting).toMatchObject({ outcome: 'promoted' });
+  });
+
+  it('does not undo the promotion after the write pause has expired', async () => {
+    await using fakes = await startPromoted();
+    fakes.context.progress.renewedAt = performance.now() - 60_000;
+    for (const server of serversOf(fakes)) stop(server);
+    await expect(abortFailover(fakes.context)).rejects.toThrow('not confirmed');
+    fakes.candidate.reply('*', '+OK\r\n');
+    await expect(rollback(fakes.context)).rejects.toThrow('not attempted');
+  });
+
+  it('does not wait if the candidate replies', async () => {
+    await using fakes = await startFailover();
+    for (const sentinel of [fakes.leader, fakes.second, fakes.third]) stop(sentinel);
+    await expect(abortFailover(fakes.context)).rejects.toThrow('not confirmed');
+    expect(fakes.context.progress.isCutOff).toBeUndefined();
   });
 });

@@ -35,6 +35,8 @@ export interface Progress {
   runId?: string | undefined;
   /** Set if the old master was not demoted, because only it may have the data. */
   isDemotionSkipped?: boolean;
+  /** Set if neither a sentinel nor the candidate replied before the write pause expired. */
+  isCutOff?: boolean;
   /** The sentinels that were sent `SENTINEL FAILOVER`. */
   readonly leaders: ReconnectingConnection[];
   /** A node that Sentinel has promoted instead of the candidate, or in a failover that someone else started. */
