@@ -342,13 +342,28 @@ describe.each([
   });
 
   test.each([
-    ['`sentinels`, `name`', {}, { name: 'mymaster', sentinels: ['s1'] }],
-    ['`url`', {}, { url: 'redis://r1' }],
-    ['`name`', { sentinels: ['s1'] }, { name: 'mymaster' }],
-  ])('is named in the error if the connection lacks %s', async (missing, own, misplaced) => {
-    const root = SwitchmasterModule.forRoot({ ...own, client: driver(misplaced) } as SwitchmasterOptions);
+    ['`sentinels`', { sentinels: ['s1'] }],
+    ['`url`', { url: 'redis://r1' }],
+  ])('is named in the error if the connection lacks %s', async (missing, misplaced) => {
+    const root = SwitchmasterModule.forRoot({ client: driver(misplaced) } as SwitchmasterOptions);
     await expect(start([root])).rejects.toThrow(`Move ${missing} to the options of forRoot()`);
   });
+});
+
+test("the master's name in ioredis() is named in the error", async () => {
+  const client = (ioredis as Driver)({ name: 'mymaster' });
+  const root = SwitchmasterModule.forRoot({ sentinels: ['s1'], client });
+  await expect(start([root])).rejects.toThrow('Move `name` to the options of forRoot()');
+});
+
+test("node-redis' connection name is not taken for the master's", async () => {
+  const sentinels = cluster.sentinels.map(
+    ({ host, port }) => `redis+sentinel://${host}:${port}/${cluster.name}`,
+  );
+  await using running = await start([
+    SwitchmasterModule.forRoot({ sentinels, client: nodeRedis({ name: 'api' }) }),
+  ]);
+  expect(await running.app.get<Redis>(getRedisToken()).ping()).toBe('PONG');
 });
 
 describe('invalid options fail the startup with an error that names them', () => {
