@@ -1,5 +1,11 @@
 import { createServers } from '@switchmaster/core';
-import { type FakeNode, type FakeSentinel, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
+import {
+  eventually,
+  type FakeNode,
+  type FakeSentinel,
+  startFakeNode,
+  startFakeSentinel,
+} from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ReconnectingConnection } from '../src/reconnecting-connection.ts';
 import { findings, assertNoLeaks, longTimeoutFlag, ofRule } from './doctor-support.ts';
@@ -100,6 +106,24 @@ it("a sentinel's CLIENT LIST is read once, however many masters there are", asyn
   for (const name of ['a', 'b', 'c']) shared.monitor(name, { master });
   await runProgram(['doctor', '--json', '-p', String(shared.port), longTimeoutFlag]);
   expect(shared.received.filter(({ text }) => text === 'CLIENT LIST')).toHaveLength(1);
+});
+
+it('watch reads CLIENT LIST once in an outage, because the advice depends on it', async () => {
+  await using down = await startFakeNode();
+  await using watched = await startFakeSentinel({ master: down });
+  await down.refuse();
+  watched.group('mymaster').fields = { flags: 's_down,master' };
+  const count = (command: string): number => watched.received.filter(({ text }) => text === command).length;
+  const stop = new AbortController();
+  const watching = runProgram(['watch', '-p', String(watched.port), '-n', 'mymaster', longTimeoutFlag], {
+    signal: stop.signal,
+  });
+  await eventually(() => expect(count('SENTINEL CKQUORUM mymaster')).toBeGreaterThan(4), {
+    timeoutMs: 30_000,
+  });
+  stop.abort();
+  await watching;
+  expect(count('CLIENT LIST')).toBe(1);
 });
 
 it('a sentinel that cannot save its config file says so', async () => {

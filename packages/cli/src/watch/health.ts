@@ -2,10 +2,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type NodeAddress, sameAddress } from '@switchmaster/core';
 import type { ConnectionOptions } from '../connection-options.ts';
 import { openDeployment } from '../deployment.ts';
-import { type ClientListReader, readClientList, skipClientList } from '../doctor/client-list.ts';
+import {
+  type ClientListReader,
+  readClientList,
+  sharedClientListReader,
+  skipClientList,
+} from '../doctor/client-list.ts';
 import { collectSnapshot } from '../doctor/collect.ts';
 import { type Headline, headlineOf } from '../doctor/headline.ts';
-import { wasSeenRecently } from '../doctor/master-state.ts';
+import { masterState, wasSeenRecently } from '../doctor/master-state.ts';
 import { isUnresponsive, masterOf, type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';
 import { clockMs } from './event.ts';
 import type { Feed } from './feed.ts';
@@ -28,27 +33,28 @@ export interface Health {
   readonly downNodes: readonly NodeAddress[];
 }
 
-/** Queries all servers, as `doctor` does. `CLIENT LIST` would block a busy server, so it is only sent to confirm a pause. */
-export async function checkHealth(options: ConnectionOptions, signal: AbortSignal): Promise<Health> {
+/** Queries all servers, as `doctor` does, but without `CLIENT LIST` unless the headline depends on it. */
+export async function checkHealth(
+  options: ConnectionOptions,
+  signal: AbortSignal,
+  inOutage: ClientListReader = readClientList,
+): Promise<Health> {
   using deployment = await openDeployment(options, signal);
   const collect = (clientListReader: ClientListReader): Promise<Snapshot> =>
     collectSnapshot(deployment, signal, { clientListReader });
   const first = await collect(skipClientList);
-  const snapshot = sortSnapshot(
-    mayHavePausedWrites(first) ? await collect(clientListOfMaster(first)) : first,
-  );
+  // The advice in an outage depends on the permissions of the sentinels' users.
+  const reader = masterState(first) === 'healthy' ? toConfirmPause(first) : inOutage;
+  const snapshot = sortSnapshot(reader ? await collect(reader) : first);
   const down = snapshot.nodes.filter((node) => isUnresponsive(node) && !wasSeenRecently(snapshot, node));
   return { headline: headlineOf(snapshot), snapshot, downNodes: down.map(({ address }) => address) };
 }
 
-function clientListOfMaster(snapshot: Snapshot): ClientListReader {
+function toConfirmPause(snapshot: Snapshot): ClientListReader | undefined {
   const master = masterOf(snapshot)?.address;
+  if (!master || !mayHavePausedWrites(snapshot)) return undefined;
   return (servers, member, signal) =>
-    (master && sameAddress(member.address, master) ? readClientList : skipClientList)(
-      servers,
-      member,
-      signal,
-    );
+    (sameAddress(member.address, master) ? readClientList : skipClientList)(servers, member, signal);
 }
 
 /** Repeats the health check until `signal` fires, more often while something is wrong. */
@@ -68,10 +74,13 @@ export async function pollHealth(
       writable: writable ?? null,
     });
   let hasHeadline = false;
+  // `CLIENT LIST` blocks a busy server, so it is read once per outage.
+  let inOutage = sharedClientListReader();
   while (!signal.aborted) {
     // A failed check is not reported here, because the feed's resolver emits the same connection errors.
-    const health = await checkHealth(options, signal).catch(() => undefined);
+    const health = await checkHealth(options, signal, inOutage).catch(() => undefined);
     if (signal.aborted) return;
+    if (health && masterState(health.snapshot) === 'healthy') inOutage = sharedClientListReader();
     if (health) {
       emitHeadline(health.headline);
       feed.markDown(health.downNodes);
