@@ -120,7 +120,7 @@ async function runDrill(
   output.json(report);
   output.text(render(report, output));
   const warning = await warningAfterDrill(target);
-  if (warning) output.note(`\nWarning: ${warning}. "switchmaster doctor" shows its state.`);
+  if (warning) output.note(`Warning: ${warning}. "switchmaster doctor" shows its state.`);
   return hasFailed(report) ? exitCodes.failed : exitCodes.ok;
 }
 

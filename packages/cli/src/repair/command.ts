@@ -17,6 +17,7 @@ import {
 import type { Context } from '../context.ts';
 import { formatStep, groupSteps } from '../doctor/advice.ts';
 import { describeMasterFailure } from '../doctor/connection-failure.ts';
+import { withoutPeriod } from '../doctor/format.ts';
 import { headlineOf } from '../doctor/headline.ts';
 import { pingPeriod } from '../doctor/rules/ping-period.ts';
 import {
@@ -183,10 +184,10 @@ async function runningSwitchover(servers: Servers, { address }: NodeSnapshot): P
   } catch (error) {
     // `CLIENT LIST` is optional, as it is for a switchover.
     if (error instanceof ReplyError) return undefined;
-    const reason = `it is unknown whether a switchover is running (${(error as Error).message})`;
+    const reason = `it is unknown whether a switchover is running (${withoutPeriod((error as Error).message)})`;
     // Waiting does not help if the reply is too large.
     if (isSwitchmasterError(error) && error.code === 'PROTOCOL_ERROR')
-      throw new Error(reason, { cause: error });
+      throw new Error(`${reason}. Try again when the master has fewer connections`, { cause: error });
     return reason;
   }
 }
