@@ -109,7 +109,8 @@ describe('a held stream that schedules its dials', () => {
     const { stream, socket, written, followers } = await setUp({ scheduleDial });
     stream.resume().write(before);
     await eventually(() => expect(written.join('')).toContain(before));
-    if (reply) await Promise.all([once(stream, 'data'), socket.emit('data', Buffer.from(reply))]);
+    if (reply) socket.push(reply);
+    await eventually(() => expect(stream.bytesRead).toBe(reply.length));
     scheduleDial.mockClear().mockImplementation(() => new Promise(() => {}));
     followers[0]?.hold('failover');
     followers[0]?.move({ host: 'next', port: 6379 }, 'promotion');
