@@ -93,7 +93,10 @@ test('our createSentinel() connects despite an invalid failover option', async (
 });
 
 test('duplicate() with a failover option returns a sentinel object, or warns if it returns a client', async () => {
-  expectWarnings(/duplicate\(\) ignores `hold`/, /^`roleIntervalMs` is ignored.*Use createClient/);
+  expectWarnings(
+    /^`hold` is ignored.*top level of createSentinel/,
+    /^`roleIntervalMs` is ignored.*Use createClient/,
+  );
   const client = await connect(redis);
   expect('acquire' in client.duplicate({ switchOn: 'announcement' } as object)).toBe(true);
   expect('acquire' in client.duplicate({ hold: false, name: 'worker' } as object)).toBe(false);

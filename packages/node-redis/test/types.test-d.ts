@@ -110,8 +110,8 @@ test('createSentinel() takes the failover options', () => {
     readonly hold?: FailoverOptions['hold'] | true;
     readonly onMinority?: FailoverOptions['onMinority'] | (string & {});
     readonly discoveryTimeoutMs?: number | undefined;
-    readonly connectTimeoutMs?: number | undefined;
-    readonly commandTimeoutMs?: number | undefined;
+    readonly connectTimeoutMs?: number | string | null | undefined;
+    readonly commandTimeoutMs?: number | string | null | undefined;
   }>();
 });
 

@@ -1,6 +1,7 @@
 import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { warningsOf } from '@switchmaster/test-support/warnings';
 import { expect, test } from 'vitest';
+import { createSentinelSet } from '../index.ts';
 import { resolverNames } from '../options/names.ts';
 import type { Deployment } from '../options/types.ts';
 import { createResolver } from '../resolver/resolver.ts';
@@ -47,5 +48,13 @@ test('a resolver is compared by the options with which it was created', async ()
   await using resolver = createResolver(options);
   expect(check({ ...options, onMinority: 'hold' }, resolver)).toEqual([
     expect.stringMatching(/^`onMinority` .*Move it to createResolver\(\)/),
+  ]);
+});
+
+test('the advice names a place that accepts the option', async () => {
+  await using sentinels = createSentinelSet({ sentinels: [closedAddress] });
+  expect(check({ pingIntervalMs: 700, url }, { name: 'mymaster', sentinels })).toEqual([
+    expect.stringContaining('Move it to createSentinelSet()'),
+    expect.stringContaining('Remove it'),
   ]);
 });

@@ -4,9 +4,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { resolverOrigins } from '../cross-copy.ts';
 import { isResolver, type Resolver } from '../resolver/resolver.ts';
 import { parseResolverOptions } from '../options/deployment.ts';
-import { resolverNames } from '../options/names.ts';
+import { resolverNames, setOnlyNames } from '../options/names.ts';
 import type { Deployment } from '../options/types.ts';
 import { warnIgnoredOnce } from '../options/warnings.ts';
+import { isSentinelSet } from '../sentinels/types.ts';
 
 /** A place where a user may write resolver options, although they are not applied there. */
 export interface Placement {
@@ -37,8 +38,11 @@ export function warnOfResolverOptions(
 }
 
 function fixFor(source: Resolver | Deployment, name: string): string {
+  if (['url', 'sentinels', 'nodes'].includes(name)) return 'Remove it: the resolver supplies the address.';
+  if (isSentinelSet(valuesOf(source)['sentinels']) && setOnlyNames.some((one) => one === name))
+    return 'Move it to createSentinelSet().';
   if (isResolver(source)) return `Move it to ${resolverOrigins.get(source)?.place ?? 'createResolver()'}.`;
-  return typeof source === 'string' && !['url', 'sentinels', 'nodes'].includes(name)
+  return typeof source === 'string'
     ? `Move it to the first argument, and write { url, ${name} } there instead of the URL.`
     : "Move it to the first argument, which has the resolver's options.";
 }

@@ -319,6 +319,7 @@ describe('optionsFromEnv()', () => {
     ['SENTINEL_MODE=true', true],
     ['SENTINEL_1_HOST=s1 SENTINEL_1_PORT=26379 SENTINEL_2_HOST=s2', true],
     ['SENTINEL_HOST_1=s1 SENTINEL_PORT_1=26379', true],
+    ['SENTINEL_HOSTS_1=s1 SENTINEL_NODE2_HOST=s2 SENTINEL_NODE_3=s3', true],
     ['SENTINEL1=s1:26379 SENTINEL2_HOST=s2 SENTINEL_3_URL=tcp://s3 SENTINEL_HOST4=s4', true],
     ['SENTINEL_HOST_PORT_PAIRS=s1:26379 SENTINEL_MASTER_SET=m', true],
     ['PASSWORD_FILE=/run/secrets/redis', true],

@@ -101,11 +101,11 @@ export const sentinelLocations: Names = [
   'REDIS_SENTINEL_SERVICE_NAME',
 ];
 
-const addressPart = '(HOST|HOSTNAME|IP|PORT|ADDR|ADDRESS|ENDPOINT|URI|URL)';
+const addressPart = '(HOSTS?|HOSTNAME|NODES?|IP|PORT|ADDR|ADDRESS|ENDPOINT|URI|URL)';
 
 /** Such as `REDIS_SENTINEL_1`, `REDIS_SENTINEL1_HOST` and `REDIS_SENTINEL_HOST_1`. */
 export const numberedSentinel: RegExp = new RegExp(
-  `^REDIS_SENTINELS?(_?\\d+(_${addressPart})?|_${addressPart}_?\\d+)$`,
+  `^REDIS_SENTINELS?(_${addressPart})?_?\\d+(_${addressPart})?$`,
 );
 
 export const passwordFiles: Readonly<Record<'node' | 'sentinel', Names>> = {

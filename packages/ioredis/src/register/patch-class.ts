@@ -44,7 +44,8 @@ export function patchClass(Class: RedisClass, library: string, log: Log): boolea
 }
 
 const placement = {
-  applied: [...libraryNames, ...failoverOptionNames],
+  // Applications and libraries often pass their own configuration on, with its `url`.
+  applied: [...libraryNames, ...failoverOptionNames, 'url'],
   fix: (): string =>
     'The preload hook does not take it. Use createRedis(), and pass it in the first argument.',
 };

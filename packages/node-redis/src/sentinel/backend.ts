@@ -57,7 +57,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     this.#library = library;
     this.#config = parseSentinelOptions(this.#isClient ? options : withoutIgnoredOptions(options));
     this.#resolverLease = new ResolverLease(this.#config.resolver);
-    this.warnOfMisplaced(options);
+    warnOfMisplacedOptions(options, this.#config.resolver);
     this.#owner = owner;
     this.keyPrefix = this.#config.keyPrefix;
   }
@@ -143,10 +143,6 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     const connection = await leases.acquire(kind);
     let released: Promise<void> | undefined;
     return { connection, release: () => (released ??= leases.release(connection)) };
-  }
-
-  warnOfMisplaced(options: Partial<SentinelOptions>): void {
-    warnOfMisplacedOptions(options, this.#config.resolver);
   }
 
   execute<T>(command: Command<T>, { connection }: LeaseHandle): Promise<T> {

@@ -1,4 +1,3 @@
-import { warnIgnoredOnce } from '@switchmaster/core/internal';
 import { execute } from '../internals.ts';
 import { invoke, type Client } from '../library.ts';
 import type { Backend } from './backend.ts';
@@ -81,18 +80,8 @@ function duplicateMethod(self: Sentinel, backend: Backend): (this: View, overrid
       names.some(isSentinelOnlyOption) ||
       names.every((one) => sharedOptions.has(one) || isFailoverOption(one));
     if (isSentinel) return duplicate.call(this, overrides);
-    for (const name of names.filter(isFailoverOption)) warnOfSharedResolver(name);
-    // An ordinary client applies `prefer`.
-    backend.warnOfMisplaced({ ...overrides, prefer: undefined } as object);
     return clientFor(this, backend.connections.master.client).duplicate(overrides);
   };
-}
-
-function warnOfSharedResolver(option: string): void {
-  warnIgnoredOnce(
-    `duplicate() ignores \`${option}\` beside client options, because such a duplicate shares the original's resolver. ` +
-      'Set it in createSentinel().',
-  );
 }
 
 function addClientMethods(self: object, client: () => Client): void {

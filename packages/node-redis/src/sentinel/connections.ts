@@ -4,6 +4,7 @@ import { diagnose } from '@switchmaster/core/internal';
 import { createClientIn } from '../create-client.ts';
 import { clientClosedError, type Client, type Library } from '../library.ts';
 import { LeasePool } from './lease-pool.ts';
+import { warnOfMisplacedOptions } from './misplaced-options.ts';
 import { NodeConnection } from './node-connection.ts';
 import { discoveryIntervalMs, type SentinelConfig } from './options.ts';
 import { ReplicaPool } from './replica-pool.ts';
@@ -41,9 +42,18 @@ export class Connections {
     const discard = (connection: NodeConnection): void => void this.#close(connection).catch(() => {});
     this.#options = options;
     const clientOptions: object = { ...config.client, ...(clientSideCache && { clientSideCache }) };
+    // An ordinary client applies `prefer`.
+    const warnOfMisplaced = (given: object): void =>
+      warnOfMisplacedOptions(
+        { nodeClientOptions: { ...given, prefer: undefined } as object },
+        config.resolver,
+      );
     this.master = this.#add(
       'MASTER',
-      createClientIn({ library, lease: resolverLease, identity: config.identity }, clientOptions),
+      createClientIn(
+        { library, lease: resolverLease, identity: config.identity, warnOfMisplaced },
+        clientOptions,
+      ),
     );
     this.leases = new LeasePool(config.masterPoolSize, () => this.#openToMaster(), discard);
     this.replicas = new ReplicaPool(config.replicaPoolSize, (one) => this.#openToReplica(one), discard);

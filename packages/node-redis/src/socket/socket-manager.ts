@@ -3,13 +3,7 @@ import { Socket } from 'node:net';
 import type { Duplex, DuplexOptions } from 'node:stream';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
-import {
-  createFailoverStream,
-  type AdapterStreamOptions,
-  type Credentials,
-  type Deployment,
-  type Resolver,
-} from '@switchmaster/core';
+import { createFailoverStream, type AdapterStreamOptions, type Credentials } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
 import { diagnose } from '@switchmaster/core/internal';
 import { markInFlight } from '../commands/resender.ts';
@@ -33,8 +27,8 @@ export interface Context {
   readonly library: Library;
   readonly lease: ResolverLease;
   readonly identity: ClientIdentity;
-  /** What the user passed for the resolver. The clients of a sentinel object have none. */
-  readonly source?: Resolver | Deployment;
+  /** Warns of the resolver options among the options of a duplicate or a pool. */
+  readonly warnOfMisplaced: (options: object) => void;
 }
 
 /**
