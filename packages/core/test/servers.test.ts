@@ -8,7 +8,7 @@ import {
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createSentinelSet, createServers, ReplyError } from '../src/index.ts';
-import { at, assertNoLeaks, within } from './support.ts';
+import { at, assertNoLeaks, startServer, within } from './support.ts';
 
 assertNoLeaks();
 
@@ -77,4 +77,22 @@ describe('a connection to one server', () => {
 it('createServers() rejects a sentinel set', async () => {
   await using sentinels = createSentinelSet({ sentinels: [closedAddress] });
   expect(() => createServers({ name: 'm', sentinels })).toThrow('`sentinels`: expected addresses or a URL');
+});
+
+it('a connection to a sentinel is reset after a timeout, so that the command is not retransmitted', async () => {
+  const errors: unknown[] = [];
+  await using silent = await startServer(
+    (socket) => void socket.on('error', (error) => errors.push(error)).resume(),
+  );
+  const { host, port } = silent;
+  const servers = createServers({
+    name: 'm',
+    sentinels: [{ host, port }],
+    connectTimeoutMs: 20_000,
+    commandTimeoutMs: 50,
+  });
+  using sentinel = await servers.connect('sentinel', { host, port });
+  await eventually(() => expect(silent.sockets.size).toBe(1));
+  await expect(sentinel.request('SENTINEL', 'FAILOVER', 'm')).rejects.toMatchObject({ code: 'TIMED_OUT' });
+  await eventually(() => expect(errors).toMatchObject([{ code: 'ECONNRESET' }]));
 });

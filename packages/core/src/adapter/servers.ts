@@ -73,7 +73,9 @@ export function createServers(options: Deployment): Servers {
     nodes: source.kind === 'node' ? source.addresses : [],
     async connect(kind, address, { signal = new AbortController().signal } = {}) {
       const endpoint = endpointAt(address, kind, kind === 'sentinel' ? source.server : node, parsed);
-      return serverConnection(await keepingAlive(openNode({ ...endpoint, replyLimits }, signal)), endpoint);
+      // A `SENTINEL FAILOVER` that arrives long after its timeout would start a failover that nobody expects.
+      const settings = { replyLimits, resetsOnTimeout: kind === 'sentinel' };
+      return serverConnection(await keepingAlive(openNode({ ...endpoint, ...settings }, signal)), endpoint);
     },
   };
 }

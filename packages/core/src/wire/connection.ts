@@ -242,6 +242,8 @@ export class Connection {
       const { commandTimeoutMs } = this.#endpoint;
       const cancelDeadline = deadline(commandTimeoutMs, () => {
         const names = [...new Set(commands.map(commandName))].join(', ');
+        if (this.#endpoint.resetsOnTimeout && !(this.#socket instanceof TLSSocket))
+          this.#socket.resetAndDestroy();
         this.destroy(this.#error('TIMED_OUT', `did not reply to ${names} within ${commandTimeoutMs} ms`));
       });
       this.#pending.push({ expected, endsOnError, replies: [], cancelDeadline, resolve, reject });
