@@ -28,6 +28,9 @@ test('a running full synchronization passes the verification, but hides no other
     expect(await verify(context)).toContain(`synchronization of ${old.address} is still running`),
   );
 
+  context.progress.masterRunId = 'before a restart';
+  await expect(verify(context)).rejects.toThrow(`${old.address} has restarted`);
+
   await cluster.sentinelCommand(0, 'SENTINEL', 'SET', name, 'quorum', 2);
   await expect(verify(context)).rejects.toThrow('CKQUORUM fails');
   await cluster.sentinelCommand(0, 'ACL', 'SETUSER', 'default', '-sentinel');

@@ -33,6 +33,8 @@ export interface Progress {
   offset?: bigint;
   /** The candidate's run ID when it reached that offset. */
   runId?: string | undefined;
+  /** The old master's run ID before its write pause. */
+  masterRunId?: string | undefined;
   /** Set if the old master was not demoted, because only it may have the data. */
   isDemotionSkipped?: boolean;
   /** Set if neither a sentinel nor the candidate replied before the write pause expired. */
