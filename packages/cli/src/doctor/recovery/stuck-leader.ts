@@ -79,6 +79,8 @@ function withoutFailover({ promoted }: Leader, rest: Snapshot, snapshot: Snapsho
   );
   const isDown = ['dead', 'unreachable', 'hung'].includes(masterState(snapshot));
   if (!agree || !isDown || isFailoverProgressing(rest) || canFailOver(rest)) return undefined;
+  // TILT mode ends within 30 s, and that sentinel may then complete the quorum.
+  if (rest.sentinels.some(({ info }) => info.get('sentinel_tilt') === '1')) return undefined;
   const unqueried = rest.sentinels.filter((one) => !isQueryable(one) && isSeenRunning(snapshot, one));
   return unqueried.length > 0 ? { kind: 'unknown', unqueried } : { kind: 'no-failover' };
 }

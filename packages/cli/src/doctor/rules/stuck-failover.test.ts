@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { aNode } from '../../../test/healthy-snapshot.ts';
+import { aNode, row } from '../../../test/healthy-snapshot.ts';
 import {
   afterPromotion,
   aLeader,
@@ -52,6 +52,15 @@ describe('stuckLeaders()', () => {
       undefined,
     ],
     ['the others can elect a leader', canElect, undefined],
+    [
+      'they can do so when TILT mode has ended',
+      afterPromotion([
+        aLeader(),
+        reporting(2, promoted),
+        { ...reporting(3, promoted), info: row({ sentinel_tilt: 1 }) },
+      ]),
+      undefined,
+    ],
     [
       'another sentinel runs a forced failover',
       afterPromotion([aLeader(), reporting(2, promoted, leading), deadSentinel(3)]),
@@ -109,7 +118,11 @@ describe('stuckLeaders()', () => {
 
 describe('the advice', () => {
   it.each<[string, Snapshot, RegExp]>([
-    ['a restart', withoutQuorum, /^No writes are possible\. .* Restart sentinel 10.0.1.1:26379, then run/],
+    [
+      'a restart',
+      withoutQuorum,
+      /^No writes are possible\. .* Restart sentinel 10.0.1.1:26379, unless you can start/,
+    ],
     [
       'a reset',
       superseded,

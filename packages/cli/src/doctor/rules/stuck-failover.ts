@@ -39,10 +39,11 @@ function explain(stuck: StuckLeader, snapshot: Snapshot): Explanation {
 function restartLeader(stuck: StuckLeader, snapshot: Snapshot): Explanation {
   const [leader, promoted] = labelsOf(stuck);
   const steps = [
-    `Restart sentinel ${leader}, then run the doctor again.`,
-    `This needs a sentinel.conf that it could save: the "sentinel monitor" line must name ${promoted}.`,
+    `Restart sentinel ${leader}, unless you can start ${promoted} now with an append-only file that has all its data.`,
+    'Then run the doctor again.',
+    `The restart needs a sentinel.conf that it could save: the "sentinel monitor" line must name ${promoted}.`,
     'Do not run SENTINEL FAILOVER instead, because that can lose writes later.',
-    `Do not start ${promoted} until all sentinels report another master.`,
+    `After the restart, do not start ${promoted} until all sentinels report another master.`,
     'It then discards the writes that no replica has received, so copy its data files first.',
     ...stopSilentSentinels(snapshot),
   ];
