@@ -4,6 +4,7 @@ import { brokenSnapshots } from '../../test/broken-snapshots.ts';
 import { differingSettings, problemsOf } from './safety.ts';
 
 const blocking = [
+  'stuck-failover',
   'stale-master',
   'master-address',
   'node-down',

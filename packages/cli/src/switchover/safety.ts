@@ -5,6 +5,7 @@ import type { Snapshot } from '../doctor/snapshot.ts';
 
 /** The doctor rules whose problems would break a failover, or cause an outage after it. */
 const blockingRules: ReadonlySet<string> = new Set([
+  'stuck-failover',
   'stale-master',
   'master-address',
   'node-down',
