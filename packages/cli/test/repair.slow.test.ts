@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { headlineOf } from '../src/doctor/headline.ts';
@@ -13,6 +14,7 @@ assertNoLeaks();
 let cluster: Cluster;
 let master: ClusterNode;
 const { signal } = new AbortController();
+setMaxListeners(0, signal);
 
 beforeAll(async () => {
   cluster = await startCluster({
