@@ -1,4 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
+import { warn, type WarningCode } from '../../core/src/process-warning.ts';
 import { clock } from './clock.ts';
 import { Failure } from './breaker/failure.ts';
 import { NotSentError } from './redis/request.ts';
@@ -46,10 +47,11 @@ export class ErrorReporter {
 
   report(error: SwitchmasterError): void {
     const rejection = rejectionCodeOf(error.cause);
-    if (rejection) this.#warn(rejection, error.message);
+    if (rejection) this.#warnOnce('SWITCHMASTER_CACHE_COMMAND_REJECTED', rejection, error.message);
     this.#expectConnection();
     const explained = this.explain(error);
-    if (explained !== error && explained.permanent) this.#warn(noConnection, explained.message);
+    if (explained !== error && explained.permanent)
+      this.#warnOnce('SWITCHMASTER_CACHE_UNAVAILABLE', noConnection, explained.message);
     this.#options.emit(explained);
   }
 
@@ -104,13 +106,13 @@ export class ErrorReporter {
     });
     this.#options.emit(error);
     if (this.throwsOnErrors) throw error;
-    this.#warn('listing', error.message);
+    this.#warnOnce('SWITCHMASTER_CACHE_MAY_BE_STALE', 'listing', error.message);
   }
 
   /** Reports that no client could be created. */
   reportNoClient(error: SwitchmasterError): void {
     this.#options.emit(error);
-    this.#warn(noConnection, error.message);
+    this.#warnOnce('SWITCHMASTER_CACHE_UNAVAILABLE', noConnection, error.message);
   }
 
   /** Reports that the store has closed although its journal is not empty. */
@@ -118,7 +120,7 @@ export class ErrorReporter {
     const message =
       'The cache was disconnected before Redis accepted all invalidations. Other processes can read the old values until their TTL ends.';
     this.#options.emit(new SwitchmasterError('CLOSED', message));
-    if (this.#options.hasConnected()) this.#warn('abandoned', message);
+    if (this.#options.hasConnected()) this.#warnOnce('SWITCHMASTER_CACHE_MAY_BE_STALE', 'abandoned', message);
   }
 
   /** Call this before the resolver is closed, while it still knows why there is no master. */
@@ -139,7 +141,11 @@ export class ErrorReporter {
     const cause = diagnose();
     this.#beginOutage(cause);
     const reason = cause?.message ?? problem() ?? "Check the client's address and credentials.";
-    this.#warn(noConnection, `The cache has not connected to Redis yet, so it stores nothing. ${reason}`);
+    this.#warnOnce(
+      'SWITCHMASTER_CACHE_UNAVAILABLE',
+      noConnection,
+      `The cache has not connected to Redis yet, so it stores nothing. ${reason}`,
+    );
   }
 
   #beginOutage(cause: SwitchmasterError | undefined): void {
@@ -158,13 +164,13 @@ export class ErrorReporter {
 
   #print(message: string, cause: SwitchmasterError | undefined): void {
     if (cause) this.#printedCauses.add(keyOf(cause));
-    process.emitWarning(message, 'SwitchmasterWarning');
+    warn('SWITCHMASTER_CACHE_UNAVAILABLE', message);
   }
 
-  #warn(kind: string, message: string): void {
+  #warnOnce(code: WarningCode, kind: string, message: string): void {
     if (this.#warned.has(kind)) return;
     this.#warned.add(kind);
-    process.emitWarning(message, 'SwitchmasterWarning');
+    warn(code, message);
   }
 }
 

@@ -1,5 +1,6 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
+import { warn } from '../../core/src/process-warning.ts';
 import type { StaleRange } from './journal/stale-range.ts';
 import { parseNamespace } from './layout/keys.ts';
 import { layouts, type Layout } from './layout/layout.ts';
@@ -24,7 +25,7 @@ export class KeySpace {
     this.#namespace = options.namespace;
     this.#isDefaultIntended = (explicit.namespace ?? explicit.layout) !== undefined;
     this.#configured = explicit.namespace;
-    if (options.prefixes.ignored) process.emitWarning(ignoredPrefixMessage(options), 'SwitchmasterWarning');
+    if (options.prefixes.ignored) warn('SWITCHMASTER_SETTING_IGNORED', ignoredPrefixMessage(options));
   }
 
   get namespace(): string {
@@ -85,20 +86,20 @@ export class KeySpace {
     const expected = this.#expectedNamespace() ?? this.#namespace;
     if (expected === this.#namespace || this.#options.layout !== 'keyv' || this.#hasReportedOverwrite) return;
     this.#hasReportedOverwrite = true;
-    process.emitWarning(
+    warn(
+      'SWITCHMASTER_SETTING_IGNORED',
       `Keyv has replaced the store's namespace '${expected}' with '${this.#namespace}', so two caches may read or clear each other's entries. ` +
         'Give each Keyv its own store and set `namespace` on the Keyv, or use createStore({ namespace }).',
-      'SwitchmasterWarning',
     );
   }
 
   #warnIfUnset(): void {
     if (!this.#isUnset || this.#isDefaultIntended) return;
     this.#isDefaultIntended = true;
-    process.emitWarning(
+    warn(
+      'SWITCHMASTER_CACHE_NAMESPACE_UNSET',
       `The Keyv has no namespace, so SwitchmasterStore prefixes its keys with '${this.prefix}', unlike @keyv/redis. ` +
         `To share entries with @keyv/redis, set \`layout: 'no-namespace'\` on the store. To keep the current keys, set \`namespace: '${this.#namespace}'\` on the store.`,
-      'SwitchmasterWarning',
     );
   }
 }

@@ -2,6 +2,7 @@
 // `getMany()`, `getRaw()` and `has()` pass every rejection on. So the store has to know the Keyv that uses it.
 
 import { Keyv } from 'keyv';
+import { warn } from '../../core/src/process-warning.ts';
 
 type OwnerListener = (keyv: Keyv) => void;
 
@@ -26,7 +27,7 @@ function patchKeyv(): void {
   if (typeof original !== 'function') {
     const message = `This version of Keyv lacks ${name}(), so a Keyv that you create does not share \`throwOnErrors\` with its SwitchmasterStore. Set the option on both, or use keyv 5.6.`;
     // Keyv 6 has no such option.
-    if ('throwOnErrors' in Keyv.prototype) process.emitWarning(message, 'SwitchmasterWarning');
+    if ('throwOnErrors' in Keyv.prototype) warn('SWITCHMASTER_UNSUPPORTED_VERSION', message);
     return;
   }
   Reflect.set(Keyv.prototype, name, function (this: Keyv, store: object): unknown {

@@ -165,7 +165,10 @@ describe("Nest's CacheModule", () => {
     const stores = [createStore({ client: redis, layout: 'json' })];
     const imports = [CacheModule.register({ namespace: 'shop', stores })];
     await (await Test.createTestingModule({ imports }).compile()).close();
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining("'shop' is ignored"), 'SwitchmasterWarning');
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("'shop' is ignored"), {
+      type: 'SwitchmasterWarning',
+      code: 'SWITCHMASTER_SETTING_IGNORED',
+    });
   });
 
   it('two modules can share a store', async () => {

@@ -338,7 +338,10 @@ describe('errors', () => {
     expect(errors.map(({ message }) => message)).toEqual([
       expect.stringContaining('`ttl`: expected a duration in milliseconds'),
     ]);
-    expect(warn).toHaveBeenCalledWith(errors[0]?.message, 'SwitchmasterWarning');
+    expect(warn).toHaveBeenCalledWith(errors[0]?.message, {
+      type: 'SwitchmasterWarning',
+      code: 'SWITCHMASTER_SETTING_IGNORED',
+    });
   });
 
   it('writes that are rejected for lack of memory cause one process warning', async () => {
@@ -350,7 +353,10 @@ describe('errors', () => {
     await redis.config('SET', 'maxmemory', '0');
     expect(results).toEqual([false, false]);
     expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/^SET failed: OOM .* Raise `maxmemory`/), 'SwitchmasterWarning'],
+      [
+        expect.stringMatching(/^SET failed: OOM .* Raise `maxmemory`/),
+        { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_CACHE_COMMAND_REJECTED' },
+      ],
     ]);
   });
 
@@ -378,7 +384,10 @@ describe('errors', () => {
     await redis.config('SET', 'min-replicas-to-write', '0');
     await eventually(async () => expect(await redis.keys('*')).toEqual(['cache::kept']));
     expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/^SET failed: NOREPLICAS/), 'SwitchmasterWarning'],
+      [
+        expect.stringMatching(/^SET failed: NOREPLICAS/),
+        { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_CACHE_COMMAND_REJECTED' },
+      ],
     ]);
   });
 
@@ -398,7 +407,10 @@ describe('errors', () => {
       if (then === 'runs on') await vi.waitUntil(() => warn.mock.calls.length > 0, 20_000);
       await keyv.disconnect();
       expect(warn.mock.calls).toEqual([
-        [expect.stringMatching(/^The cache has not connected .*127\.0\.0\.1/), 'SwitchmasterWarning'],
+        [
+          expect.stringMatching(/^The cache has not connected .*127\.0\.0\.1/),
+          { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_CACHE_UNAVAILABLE' },
+        ],
       ]);
     },
   );
@@ -420,7 +432,10 @@ describe('errors', () => {
     expect(await store.get('a')).toBe(undefined);
     const message = /^GET could not be sent within 250 ms: .*'nobody'/;
     await eventually(() =>
-      expect(warn).toHaveBeenCalledWith(expect.stringMatching(message), 'SwitchmasterWarning'),
+      expect(warn).toHaveBeenCalledWith(expect.stringMatching(message), {
+        type: 'SwitchmasterWarning',
+        code: 'SWITCHMASTER_CACHE_UNAVAILABLE',
+      }),
     );
     expect(errors).toMatchObject([{ code: 'TIMED_OUT', cause: { code: 'NAME_UNKNOWN' } }]);
     await store.disconnect();

@@ -216,7 +216,7 @@ describe('disconnect()', () => {
       await until(() => codes.includes('CLOSED'));
       expect(warn).toHaveBeenCalledWith(
         expect.stringContaining('disconnected before Redis accepted all invalidations'),
-        'SwitchmasterWarning',
+        { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_CACHE_MAY_BE_STALE' },
       );
       await expectNoLeaks(before);
     },

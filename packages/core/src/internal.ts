@@ -23,7 +23,7 @@ export {
   type EnvironmentKey,
   type ServerEnvironment,
 } from './options/variables.ts';
-export { warnIgnoredOnce } from './options/warnings.ts';
+export { warnIgnored, warnIgnoredOnce } from './options/warnings.ts';
 /** Parsers for settings that arrive as strings, from environment variables, flags or a config file. */
 export * as parseSetting from './options/settings.ts';
 /** Option validators. Their error messages never contain a password. */

@@ -1,3 +1,4 @@
+import { warn } from '../../core/src/process-warning.ts';
 import type { Client, RedisClass } from './internals.ts';
 
 /**
@@ -118,8 +119,8 @@ function warnOnce(problem: string): void {
   warned.add(problem);
   const effect =
     'The preload hook may not apply, and commands may hang or run incorrectly after a lost connection.';
-  process.emitWarning(
+  warn(
+    'SWITCHMASTER_UNSUPPORTED_VERSION',
     `${problem} ${effect} Update @switchmaster/ioredis, or use ioredis 6.2.`,
-    'SwitchmasterWarning',
   );
 }

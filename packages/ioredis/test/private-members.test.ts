@@ -39,7 +39,10 @@ test.each([...new Set(Object.values(privateMembers).flat())])(
     const clients = [redis, track(redis.duplicate())];
     await eventually(() => clients.every(({ status }) => status === 'connect' || status === 'ready'));
     expect(warn.mock.calls.filter(([message]) => String(message).includes('lacks'))).toEqual([
-      [expect.stringContaining(`lacks ${name}.`), 'SwitchmasterWarning'],
+      [
+        expect.stringContaining(`lacks ${name}.`),
+        { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_UNSUPPORTED_VERSION' },
+      ],
     ]);
   },
 );

@@ -1,4 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
+import { warn } from '../../core/src/process-warning.ts';
 import { queueOf } from './internals.ts';
 import { isVersion6, type Client, type Library } from './library.ts';
 
@@ -42,10 +43,10 @@ export function assertClientInternals(library: Library, client: Client): void {
   const needsAddBatch = !String(Reflect.get(client, '_executePipeline')).includes('.addCommand(');
   const name = missing.find((one) => one !== 'addBatch' || needsAddBatch);
   if (name === undefined) return;
-  process.emitWarning(
+  warn(
+    'SWITCHMASTER_UNSUPPORTED_VERSION',
     `This version of node-redis has no \`${name}\`, so timeouts, abort signals and resends may not work as documented ` +
       'during a failover. Update @switchmaster/node-redis, or use node-redis 5.12 or 6.4.',
-    'SwitchmasterWarning',
   );
 }
 

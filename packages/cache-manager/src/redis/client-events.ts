@@ -1,3 +1,5 @@
+import { warn } from '../../../core/src/process-warning.ts';
+
 /** Receives changes of a client's connection state. */
 export interface ConnectionListener {
   /** The socket is open. The client becomes ready after its handshake. */
@@ -31,7 +33,7 @@ export function listen<Event extends string>(
   if (listeners.size >= leakThreshold && !reportedClients.has(client)) {
     reportedClients.add(client);
     const message = `Possible memory leak: ${leakThreshold} cache stores use one Redis client. Create a store once instead of per request, or call its disconnect().`;
-    process.emitWarning(message, 'SwitchmasterWarning');
+    warn('SWITCHMASTER_CACHE_STORE_LEAK', message);
   }
   return () => listeners.delete(member);
 }

@@ -4,6 +4,7 @@ import {
   parseDeploymentUrl,
   splitUrls,
   urlParts,
+  warnIgnored,
   type UrlParts,
 } from '@switchmaster/core/internal';
 
@@ -83,7 +84,7 @@ function formatServers({ scheme, login, hosts, query }: UrlParts): string {
   const kept = pairs.filter((pair) => /^(family|sentinel_?(username|password))=/i.test(pair));
   for (const pair of pairs.filter((one) => !kept.includes(one))) {
     const name = /^[\w.-]+(?==)/.exec(pair)?.[0] ?? '…';
-    process.emitWarning(`the URL parameter '${name}' is unknown, and ignored`, 'SwitchmasterWarning');
+    warnIgnored(`the URL parameter '${name}' is unknown, and ignored`);
   }
   return `${scheme}://${login === undefined ? '' : `${login}@`}${hosts}${kept.length > 0 ? '?' : ''}${kept.join('&')}`;
 }

@@ -1,8 +1,10 @@
+import { warn } from '../process-warning.ts';
+
 const emitted = new Set<string>();
 
 /** Emits a process warning about a setting that is not applied. */
 export function warnIgnored(message: string): void {
-  process.emitWarning(message, { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_SETTING_IGNORED' });
+  warn('SWITCHMASTER_SETTING_IGNORED', message);
 }
 
 /** Like {@link warnIgnored}, for options that are parsed again for each client. */

@@ -2,6 +2,7 @@ import { hasSubscribers } from 'node:diagnostics_channel';
 import { addressKey } from '../address.ts';
 import { microtask } from '../clock.ts';
 import { shared } from '../cross-copy.ts';
+import { warn } from '../process-warning.ts';
 import { eventsCommand } from '../topology/replies/queries.ts';
 import type { RestrictedEvent } from '../topology/reporting/events.ts';
 import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
@@ -25,10 +26,7 @@ export function warnIfDenied(event: RestrictedEvent, topology: TopologySnapshot,
 function warnOnce({ name, message }: RestrictedEvent, topology: TopologySnapshot): void {
   if (keysOf(topology).some((key) => reported.has(key))) return;
   markReported(topology);
-  process.emitWarning(`A planned failover of '${name}' can lose writes. ${message}`, {
-    type: 'SwitchmasterWarning',
-    code: 'SWITCHMASTER_EVENTS_DENIED',
-  });
+  warn('SWITCHMASTER_EVENTS_DENIED', `A planned failover of '${name}' can lose writes. ${message}`);
 }
 
 function markReported(topology: TopologySnapshot): void {

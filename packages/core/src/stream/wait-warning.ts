@@ -1,4 +1,5 @@
 import { after, every } from '../clock.ts';
+import { warn } from '../process-warning.ts';
 import { diagnose } from '../resolver/diagnose.ts';
 import type { Resolver } from '../resolver/types.ts';
 
@@ -19,10 +20,10 @@ export function warnOfWait(resolver: Resolver, advice = ''): void {
   const printed = warnedAbout.get(resolver) ?? new Set();
   if (printed.has(key)) return;
   warnedAbout.set(resolver, printed.add(key));
-  process.emitWarning(`A failover stream is still waiting for "${resolver.name}". ${reason}${advice}`, {
-    type: 'SwitchmasterWarning',
-    code: 'SWITCHMASTER_WAITING',
-  });
+  warn(
+    'SWITCHMASTER_WAITING',
+    `A failover stream is still waiting for "${resolver.name}". ${reason}${advice}`,
+  );
 }
 
 /** For a stream without a timeout. Returns a function that cancels the warning. */

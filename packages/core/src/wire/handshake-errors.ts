@@ -3,6 +3,7 @@ import { originOf, urlOrigin } from '../auth/client-credentials.ts';
 import { authErrorCodes, commandName, isAuthError, type Command } from './command.ts';
 import { describeEndpoint, type Endpoint } from './dial.ts';
 import type { Query, Restriction } from '../auth/permissions.ts';
+import { warn } from '../process-warning.ts';
 import { ReplyError } from './resp/reply.ts';
 
 const warnedKinds = new Set<Endpoint['kind']>();
@@ -12,10 +13,7 @@ export function warnPasswordUnused(endpoint: Endpoint): void {
   if (warnedKinds.has(endpoint.kind)) return;
   warnedKinds.add(endpoint.kind);
   const message = `${describeEndpoint(endpoint)} does not require a password, so the configured one is not used`;
-  process.emitWarning(toSentence(message), {
-    type: 'SwitchmasterWarning',
-    code: 'SWITCHMASTER_PASSWORD_UNASKED',
-  });
+  warn('SWITCHMASTER_PASSWORD_UNASKED', toSentence(message));
 }
 
 /**

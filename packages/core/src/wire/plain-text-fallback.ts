@@ -1,5 +1,6 @@
 import { addressKey } from '../address.ts';
 import { isSwitchmasterError, toSentence } from '../errors.ts';
+import { warn } from '../process-warning.ts';
 import type { Command } from './command.ts';
 import { describeEndpoint, type Endpoint, type PlainTextFallback } from './dial.ts';
 import { ReplyError, type Reply } from './resp/reply.ts';
@@ -70,8 +71,5 @@ function warnOnce(endpoint: Endpoint): void {
   hasWarned = true;
   const problem = `${describeEndpoint(endpoint)} does not use TLS, although the URL's scheme asks for it, so its password and data are not encrypted`;
   const fix = 'To require TLS, set `node.tls`. To accept this, set it to false.';
-  process.emitWarning(`${toSentence(problem)} ${fix}`, {
-    type: 'SwitchmasterWarning',
-    code: 'SWITCHMASTER_NODE_WITHOUT_TLS',
-  });
+  warn('SWITCHMASTER_NODE_WITHOUT_TLS', `${toSentence(problem)} ${fix}`);
 }

@@ -1,0 +1,22 @@
+// Other packages import this file by its path and bundle it, because they must also load beside an older core, which
+// would lack the export. It must therefore have no imports and no state.
+
+/** Applications filter by these codes, so they must not change. docs/troubleshooting.md describes each. */
+export type WarningCode =
+  | 'SWITCHMASTER_CACHE_COMMAND_REJECTED'
+  | 'SWITCHMASTER_CACHE_MAY_BE_STALE'
+  | 'SWITCHMASTER_CACHE_NAMESPACE_UNSET'
+  | 'SWITCHMASTER_CACHE_STORE_LEAK'
+  | 'SWITCHMASTER_CACHE_UNAVAILABLE'
+  | 'SWITCHMASTER_EVENTS_DENIED'
+  | 'SWITCHMASTER_NODE_WITHOUT_TLS'
+  | 'SWITCHMASTER_OLDER_COPY'
+  | 'SWITCHMASTER_PASSWORD_UNASKED'
+  | 'SWITCHMASTER_SETTING_IGNORED'
+  | 'SWITCHMASTER_UNSUPPORTED_VERSION'
+  | 'SWITCHMASTER_WAITING';
+
+/** Emits a process warning named `SwitchmasterWarning`. */
+export function warn(code: WarningCode, message: string): void {
+  process.emitWarning(message, { type: 'SwitchmasterWarning', code });
+}
