@@ -82,4 +82,4 @@ export async function run(argv: readonly string[], context: Context): Promise<Ex
 // This relative path works from both `src` and `dist`.
 const manifest = readFileSync(new URL('../package.json', import.meta.url), 'utf8');
 
-export const version: string = (JSON.parse(manifest) as { readonly version: string }).version;
+const { version } = JSON.parse(manifest) as { readonly version: string };

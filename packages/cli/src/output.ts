@@ -74,7 +74,7 @@ export function hasColors({ isTTY }: Stream, env: Context['env']): boolean {
 }
 
 /** Leaves the last column free, because some terminals wrap there, and caps the width for readability. */
-export function widthOf({ isTTY, columns }: Stream): number {
+function widthOf({ isTTY, columns }: Stream): number {
   const available = isTTY ? (columns ?? 80) : 100;
   return Math.max(40, Math.min(available, 110) - 1);
 }
