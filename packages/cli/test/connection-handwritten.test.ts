@@ -37,9 +37,9 @@ describe('common ways to pass the connection', () => {
   });
 
   it('reports a wrong password without printing it', async () => {
-    const { code, stderr } = await run('doctor -h %h -p %p -a mistake');
+    const { code, stdout, stderr } = await run('doctor -h %h -p %p -a mistake');
     expect(stderr).toMatch(/wrong/);
-    expect(stderr).not.toContain('mistake');
+    expect(stdout + stderr).not.toContain('mistake');
     expect(code).toBe(3);
   });
 });

@@ -333,7 +333,7 @@ describe('hand-written config files', () => {
   ])('rejects %j with its line number, without quoting it', async (content, expected, line) => {
     const path = await file('wrong.txt', content);
     const message = `${path}: expected ${expected}, or a sentinel.conf with "sentinel monitor" (line ${line})`;
-    await expect(read(['-c', path])).rejects.toThrow(message);
+    await expect(read(['-c', path])).rejects.toHaveProperty('message', message);
   });
 });
 
@@ -492,7 +492,7 @@ sentinel known-sentinel other 10.0.1.9 26379 ${'c'.repeat(40)}
 
   it('is told apart from broken JSON, which is not quoted', async () => {
     const path = await file('broken.json', '{\n"node": { "password": "hunter2 }');
-    await expect(read(['-c', path])).rejects.toThrow(/^(?!.*hunter2).*broken.json: expected JSON/);
+    await expect(read(['-c', path])).rejects.toThrow(/^(?!.*hunter2).*broken.json: expected JSON/s);
   });
 });
 

@@ -64,13 +64,17 @@ describe('the report', () => {
     expect(Math.max(...withoutCommands.map((line) => line.length))).toBeLessThan(60);
   });
 
-  it('never contains a password', async () => {
-    const { stdout, stderr } = await runProgram([...flags, '--json'], { env });
+  it.each([
+    ['right', [], 'node secret', 'min-replicas'],
+    ['right', ['--json'], 'node secret', 'min-replicas'],
+    ['wrong', [], 'wrong secret', 'own-rights'],
+    ['wrong', ['--json'], 'wrong secret', 'own-rights'],
+  ])('never contains a %s password, with the flags %j', async (_, format, password, rule) => {
+    const { code, stdout, stderr } = await runProgram([...flags, ...format], {
+      env: { ...env, SWITCHMASTER_NODE_PASSWORD: password },
+    });
+    expect(stdout).toContain(rule);
     expect(stdout + stderr).not.toContain('secret');
-    const wrong = { ...env, SWITCHMASTER_NODE_PASSWORD: 'wrong secret' };
-    const { stdout: text, code } = await runProgram(flags, { env: wrong });
-    expect(text).toContain('own-rights');
-    expect(text).not.toContain('secret');
     expect(code).toBe(1);
   });
 });

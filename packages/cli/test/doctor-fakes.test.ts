@@ -29,7 +29,7 @@ afterAll(async () => {
 
 const bulk = (lines: readonly string[]): string => {
   const text = lines.join('\r\n');
-  return `$${text.length}\r\n${text}\r\n`;
+  return `$${Buffer.byteLength(text)}\r\n${text}\r\n`;
 };
 const diagnose = () => findings({ name: 'mymaster', sentinels: [sentinel] });
 const nameOf = ({ host, port }: FakeNode): string => `${host}:${port}`;
@@ -69,19 +69,32 @@ it('a sentinel that is listed under a second address and an old ID counts once',
   expect(ofRule('sentinel-count', found)[0]?.what).toBe('There is only 1 sentinel.');
 });
 
+const controls = '\u001B[2J\u202E\u0007\u009B1m';
+const escapedControls = String.raw`\x1b[2J\u{202e}\x07\x9b1m`;
+const anyControl = /[^\P{Cc}\n]|[\u{202A}-\u{202E}]/u;
+
 it.each([['doctor'], ['watch', '--once'], ['switchover', '--dry-run']])(
   '%s escapes control characters from servers',
   async (...command) => {
-    const version = 'redis_version:7.0.15\u001B[2J\u202E\u0007\u009B1m';
-    replica.reply('info', bulk([version, 'role:slave', 'master_link_status:up\u001B[8m']));
-    sentinel.group('mymaster').fields = { 'down-after-milliseconds': '1\u001B]0;title\u0007' };
-    const { stdout, stderr } = await runProgram([...command, '-p', String(sentinel.port), '-n', 'mymaster']);
-    replica.reply('info', undefined);
-    sentinel.group('mymaster').fields = {};
-    expect(stdout).not.toBe('');
-    expect(stdout + stderr).not.toMatch(/[^\P{Cc}\n]|[\u{202A}-\u{202E}]/u);
+    // Without --name, the name comes from the sentinel. `switchover` prints it because there is no replica.
+    await using alone = await startFakeNode();
+    await using named = await startFakeSentinel({ name: `cache${controls}`, master: alone });
+    const { stdout, stderr } = await runProgram([...command, '-p', String(named.port), longTimeoutFlag]);
+    expect(stdout).toContain(`cache${escapedControls}`);
+    expect(stdout + stderr).not.toMatch(anyControl);
   },
 );
+
+it.each([
+  ['text', [], escapedControls],
+  ['JSON', ['--json'], String.raw`\u001b[2J\u202e\u0007\u009b1m`],
+])("doctor escapes control characters in a node's version, as %s", async (_, flags, escaped) => {
+  replica.reply('info', bulk([`redis_version:7.0.15${controls}`, 'role:slave', 'master_link_status:up']));
+  const { stdout } = await runProgram(['doctor', ...flags, '-p', String(sentinel.port), longTimeoutFlag]);
+  replica.reply('info', undefined);
+  expect(stdout).toContain(`7.0.15${escaped}`);
+  expect(stdout).not.toMatch(anyControl);
+});
 
 it('repair --json keeps its keys', async () => {
   const flags = ['--dry-run', '--json', '-p', String(sentinel.port), '-n', 'mymaster'];

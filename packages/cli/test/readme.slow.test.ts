@@ -61,6 +61,10 @@ function withSentinels(text: string): string {
 }
 
 describe('the README', () => {
+  it('has a command to run', () => {
+    expect(readOnly).not.toEqual([]);
+  });
+
   it.each(lines)('uses only existing flags: %s', (line) => {
     const [name = '', ...rest] = parse(line).argv;
     const program = createProgram(aContext().context);

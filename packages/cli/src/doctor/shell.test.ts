@@ -43,15 +43,13 @@ it('uses the same user, TLS and address mapping, and prints no password', () => 
   const mapAddress = () => ({ host: 'localhost', port: 7001 });
   const commands = runAt(at('10.0.0.1'), ['SENTINEL', 'SET', "it's", 'auth-pass', nodePassword]);
   const snapshot = healthySnapshot(nodes({ '10.0.0.1': { sentinelUsers: ['app'] } }));
-  expect(lines(commands, { node, mapAddress }, {}, snapshot).slice(1, -1)).toEqual([
+  const mapped = lines(commands, { node, mapAddress }, {}, snapshot);
+  expect(mapped.slice(1, -1)).toEqual([
     `REDISCLI_AUTH="$SWITCHMASTER_NODE_PASSWORD" redis-cli -h localhost -p 7001 --user app --tls SENTINEL SET 'it'\\''s' auth-pass "$SWITCHMASTER_NODE_PASSWORD"`,
   ]);
-  expect(
-    lines(runAt(at('a'), ['PING']), { node: { password: 'secret' } }, { REDISCLI_AUTH: 'secret' }).slice(
-      1,
-      -1,
-    ),
-  ).toEqual(['redis-cli -h a -p 6379 PING']);
+  const ping = lines(runAt(at('a'), ['PING']), { node: { password: 'secret' } }, { REDISCLI_AUTH: 'secret' });
+  expect(ping.slice(1, -1)).toEqual(['redis-cli -h a -p 6379 PING']);
+  expect([...mapped, ...ping].join()).not.toContain('secret');
 });
 
 it('waits before a loop', () => {
