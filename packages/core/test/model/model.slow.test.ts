@@ -61,8 +61,10 @@ describe('the model', { timeout: 240_000 }, () => {
     [['guarantees', 'rare-faults', 'durable'], Object.values(silentHostExceptions).flat()],
   ])('allows only the losses that %j name', (names, allowed) => {
     const pages = names.map((page) => new URL(`../../../../docs/${page}.md`, import.meta.url));
-    const manual = pages.map((page) => readFileSync(page, 'utf8').replaceAll('\n', ' ')).join(' ');
-    expect(allowed.map(({ row }) => row).filter((row) => !manual.includes(row))).toEqual([]);
+    const manual = pages.map((page) => readFileSync(page, 'utf8')).join('\n');
+    // An anchor counts only if text follows it, so that deleting that text fails too.
+    const documented = [...manual.matchAll(/<a id="([\w-]+)"><\/a>\S/g)].map(([, id]) => id);
+    expect(allowed.map(({ id }) => id).filter((id) => !documented.includes(id))).toEqual([]);
   });
 
   test('has a mutant for every invariant', () => {

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { exceptions, type Loss } from './exceptions.ts';
 
 /** `loss` needs only the fields that this exception reads. */
-function allows(row: string, loss: object): boolean | undefined {
-  return exceptions.find((one) => one.row === row)?.allows(loss as Loss);
+function allows(id: string, loss: object): boolean | undefined {
+  return exceptions.find((one) => one.id === id)?.allows(loss as Loss);
 }
 
 test.each([
@@ -25,7 +25,7 @@ test.each([
     run: { node: { name: 'A' }, at: 60_500 },
     undone: { failover: second },
   };
-  expect(allows('That sentinel then undoes the promotion', loss)).toBe(isAllowed);
+  expect(allows('loss-repeated-demotion', loss)).toBe(isAllowed);
 });
 
 test.each([
@@ -43,5 +43,5 @@ test.each([
     repliedAt: 5010,
     next: { at: 2200, failover },
   };
-  expect(allows("If the client's packets are dropped during a failover", loss)).toBe(isAllowed);
+  expect(allows('loss-dropped-packets', loss)).toBe(isAllowed);
 });

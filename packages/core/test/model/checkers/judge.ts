@@ -51,7 +51,7 @@ export function judge(
     if (losses.length > 0) remarks.add(`lost a write of a client ${isDurable ? 'with' : 'without'} durable`);
     const remaining = losses.filter((loss) => {
       const exception = exceptions[isDurable ? 'durable' : 'plain'].find(({ allows }) => allows(loss));
-      if (exception) remarks.add(`allowed${isDurable ? ', durable' : ''}: ${exception.row}`);
+      if (exception) remarks.add(`allowed${isDurable ? ', durable' : ''}: ${exception.id}`);
       return !exception;
     });
     if (remaining.length > 0) remarks.add('allowed: About 1.5 s of writes');
@@ -91,7 +91,7 @@ function selectionOf({ world, history }: Simulation, { node, at }: Run): Promoti
   return { node, at: failover.selectedAt, failover, lagMs: Infinity, hadReplica: true };
 }
 
-/** The row "The leader and the candidate stay up" allows the writes of an early move that is undone. */
+/** The manual (`loss-undone-promotion`) allows losing the writes of an early move that is undone. */
 function checkEarlyMove(losses: readonly Loss[]): void {
   const [{ simulation, write, run, undone }] = losses as [Loss];
   const { checker, history } = simulation;

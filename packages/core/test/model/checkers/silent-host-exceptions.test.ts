@@ -20,6 +20,6 @@ test.each([
     run: { node: { name: 'B' }, at: 3000 },
     undone: { at: 1000, failover: { announcedAt: 2000 } },
   };
-  const exception = silentHostExceptions.plain.find(({ row }) => row.includes('has missed a failover'));
+  const exception = silentHostExceptions.plain.find(({ id }) => id === 'loss-stale-sentinel');
   expect(exception?.allows(loss as Loss)).toBe(isAllowed);
 });

@@ -75,7 +75,7 @@ function followsAbandonedCandidate({ simulation: { movedAt }, run, next }: Loss)
 }
 
 const staleDemotion: Exception = {
-  row: 'a sentinel that has missed a failover',
+  id: 'loss-stale-sentinel',
   allows: precedesStaleDemotion,
 };
 
@@ -84,14 +84,14 @@ export const silentHostExceptions: Exceptions = {
     staleDemotion,
     undonePromotion,
     replicationLag,
-    { row: 'If the master crashes or hangs', allows: (loss) => loss.isUnreplicated && precedesCrash(loss) },
-    { row: 'The resolver is connected to the leader', allows: missesSelection },
-    { row: 'It returns to the old master when such a hold expires', allows: followsFullWait },
+    { id: 'loss-crash', allows: (loss) => loss.isUnreplicated && precedesCrash(loss) },
+    { id: 'loss-unreachable-leader', allows: missesSelection },
+    { id: 'loss-expired-hold', allows: followsFullWait },
   ],
   durable: [
     staleDemotion,
-    { row: 'a replica that has just returned', allows: hasReturningReplica },
-    { row: 'Once the candidate is marked as down', allows: missesLeaderAndCandidate },
-    { row: 'does not wait for a replica that is down', allows: followsAbandonedCandidate },
+    { id: 'loss-returning-replica', allows: hasReturningReplica },
+    { id: 'loss-unreachable-candidate', allows: missesLeaderAndCandidate },
+    { id: 'loss-replica-down', allows: followsAbandonedCandidate },
   ],
 };
