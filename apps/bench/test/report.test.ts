@@ -63,6 +63,13 @@ test('updates the machine only for the sections that were measured, and merges e
   expect(tablesOf({ ...results, machine: 'A' }, split)['machines']).toBe(merged);
 });
 
+test('keeps the machines of other sections if the formatter has wrapped their lines', () => {
+  const page = '- `faults`,\n  `lag`, measured\n  on 2026-11-01: A,\n  2 cores.\n\nOther text.';
+  expect(tablesOf({ ...results, machine: 'B' }, page)['machines']).toBe(
+    '- `faults`, measured on 2026-12-01: B.\n- `lag`, measured on 2026-11-01: A, 2 cores.',
+  );
+});
+
 test('the report measures every table that the pages mark', () => {
   const names = `outage acked lost hung figure perSecond p99 slowestRead servedAgain deleted
     cpu writePauseMs readPauseMs duplicated rejected missed`.split(/\s+/);

@@ -64,7 +64,7 @@ export function guides(): Guide[] {
 function examplesOf(page: string): Example[] {
   const all = parseExamples(readDoc(page).replaceAll('```js\n// Run', '```ts\n// Run'));
   if (!page.includes('nestjs'))
-    return all.filter(({ heading }, index) => index === 0 || heading === 'CommonJS');
+    return all.filter(({ code }, index) => index === 0 || code.includes('require('));
   // The quick start has a module and a service, but no `main.ts`.
   const code = `${all[0]?.code}${nestMain}`;
   return [{ heading: 'Quick start', code, expectedOutput: ['visits: 1'] }];

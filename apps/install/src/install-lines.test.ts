@@ -61,11 +61,16 @@ test.each(['guard', 'proxy'])(
   },
 );
 
+/** A page after the release, on one line, so that a line break cannot hide a phrase. */
+function releasedText(path: string): string {
+  return withInstallLines(readFileSync(path, 'utf8'), published).replaceAll(/\s+/g, ' ');
+}
+
 test('after the release, no page for users depends on the removed instructions', () => {
   const leftovers = documentFiles()
     .filter((path) => !/CONTRIBUTING|CHANGELOG|\/released\//.test(path))
     .flatMap((path) => {
-      const page = withInstallLines(readFileSync(path, 'utf8'), published);
+      const page = releasedText(path);
       const lacksVariable = /\$SWITCHMASTER\b/.test(page) && !page.includes('`$SWITCHMASTER` is');
       return lacksVariable || /tarball|\.tgz|pack:all|the clone|the braces/.test(page) ? [path] : [];
     });
@@ -75,9 +80,7 @@ test('after the release, no page for users depends on the removed instructions',
 test('after the release, no page says that the packages are not on npm', () => {
   const pages = documentFiles().filter((path) => !path.includes('/released/'));
   expect(pages).toContainEqual(expect.stringMatching(/CONTRIBUTING\.md$/));
-  const outdated = pages.filter((path) =>
-    /on npm yet|unpublished -->/.test(withInstallLines(readFileSync(path, 'utf8'), published)),
-  );
+  const outdated = pages.filter((path) => /on npm yet|unpublished -->/.test(releasedText(path)));
   expect(outdated).toEqual([]);
 });
 

@@ -110,7 +110,7 @@ async function expectUpgrade(): Promise<void> {
   await using project = await TempProject.create();
   await registry.useIn(project.path, 'scoped');
   await project.shell(`npm install '${scratch.path}'/*.tgz ioredis`);
-  await project.shell(extract('docs/pre-release.md', /`(npm install .*?)`/));
+  await project.shell(extract('docs/pre-release.md', /`(npm\s+install\s[^`]*)`/).replaceAll(/\s+/g, ' '));
   const installed = await project.shell('npm ls');
   for (const name of ['core', 'ioredis']) expectLine(installed, `@switchmaster/${name}@${version}`);
   console.log('ok: the upgrade');

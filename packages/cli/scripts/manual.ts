@@ -1,6 +1,8 @@
+import { readFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { parseSetting } from '@switchmaster/core/internal';
 import type { Command } from 'commander';
+import { format, type FormatConfig } from 'oxfmt';
 import { initialState, type Context } from '../src/context.ts';
 import { createProgram } from '../src/main.ts';
 
@@ -59,8 +61,14 @@ const exits = `## Exit codes
 | 3    | No sentinel responds, or none monitors the name.                |
 | 130  | Interrupted by Ctrl-C, SIGTERM or SIGHUP.                       |`;
 
-/** Renders the manual from the help of each command. */
-export function renderManual(): string {
+/** Renders the manual from the help of each command, formatted like the other pages. */
+export async function renderManual(): Promise<string> {
+  const config = await readFile(new URL('../../../.oxfmtrc.json', import.meta.url), 'utf8');
+  const { code } = await format('cli.md', unformattedManual(), JSON.parse(config) as FormatConfig);
+  return code;
+}
+
+function unformattedManual(): string {
   const program = createProgram(emptyContext);
   const commands = program.createHelp().visibleCommands(program);
   const documented = commands.filter((command) => command.name() !== 'help');

@@ -3,4 +3,4 @@
 import { writeFile } from 'node:fs/promises';
 import { renderManual } from './manual.ts';
 
-await writeFile(new URL('../../../docs/cli.md', import.meta.url), renderManual());
+await writeFile(new URL('../../../docs/cli.md', import.meta.url), await renderManual());

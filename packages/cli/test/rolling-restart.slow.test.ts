@@ -7,7 +7,8 @@ import { cli, type CliResult, Load } from './switchover-support.ts';
 const manual = await readFile(new URL('../../../docs/switchover.md', import.meta.url), 'utf8');
 const steps =
   manual.split('\n## ').find((section) => section.startsWith('Restart or upgrade all hosts')) ?? '';
-const [check = '', switchover = ''] = steps.match(/(?<=switchmaster )[^`\n]+/g) ?? [];
+const commands = steps.replaceAll(/\s+/g, ' ').match(/(?<=switchmaster )[^`]+/g) ?? [];
+const [check = '', switchover = ''] = commands.map((command) => command.trim());
 
 /** Runs a command of the manual, and replaces only its addresses. */
 function runLine(line: string, cluster: Cluster): Promise<CliResult> {

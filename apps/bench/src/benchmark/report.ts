@@ -91,9 +91,11 @@ export function tablesOf(results: Results, page: string = ''): Record<string, st
 
 /** One line for each date and machine. Sections that were not measured keep what the page says about them. */
 function machineLines({ sections, startedAt, machine }: Results, page: string): string {
+  // The formatter continues a long list item on indented lines.
+  const unwrapped = page.replaceAll(/\n +/g, ' ');
   const sectionsBySetup = new Map<string, string[]>();
   for (const name of sectionNames) {
-    const previous = new RegExp(`^- .*\`${name}\`.* measured on (.*)`, 'm').exec(page)?.[1];
+    const previous = new RegExp(`^- .*\`${name}\`.* measured on (.*)`, 'm').exec(unwrapped)?.[1];
     const setup = name in sections ? `${startedAt.slice(0, 10)}: ${machine}.` : previous;
     if (setup) sectionsBySetup.set(setup, [...(sectionsBySetup.get(setup) ?? []), `\`${name}\``]);
   }
