@@ -4,7 +4,7 @@
  * - Each `ts` code block is a complete module that exits by itself.
  * - `['s1:26379', 's2:26379', 's3:26379']` or `['127.0.0.1:26379']` is replaced with the addresses of the test's sentinels.
  * - `console.log(…); // text` means that the example must print `text`.
- * - No example may cause a warning about an ignored setting.
+ * - No example may cause a warning from switchmaster.
  */
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -65,7 +65,7 @@ export async function runExample({ code }: Example, options: RunOptions): Promis
     /(?<=\bfrom )'(.*)'/g,
     (_, name: string) => `'${resolveImport(name, [from, ...alsoFrom])}'`,
   );
-  forbidIgnoredSettings();
+  forbidWarnings();
   return await withTempFolder(inside, async (folder) => {
     const file = join(folder, 'example.ts');
     await writeFile(file, source);
@@ -83,10 +83,10 @@ export async function runExample({ code }: Example, options: RunOptions): Promis
 }
 
 /** Listens until the end of the test or suite, because a Nest module reads its options only when a test starts it. */
-function forbidIgnoredSettings(): void {
-  const ignored: string[] = [];
-  const record = ({ code, message }: NodeJS.ErrnoException): void => {
-    if (code === 'SWITCHMASTER_SETTING_IGNORED') ignored.push(message);
+function forbidWarnings(): void {
+  const warnings: string[] = [];
+  const record = ({ name, message }: Error): void => {
+    if (name === 'SwitchmasterWarning') warnings.push(message);
   };
   process.on('warning', record);
   const atEnd = TestRunner.getCurrentTest() ? onTestFinished : afterAll;
@@ -94,7 +94,7 @@ function forbidIgnoredSettings(): void {
     // Node.js emits a warning in the next tick.
     await new Promise((resolve) => process.nextTick(resolve));
     process.off('warning', record);
-    expect(ignored, 'the warnings of an example').toEqual([]);
+    expect(warnings, 'the warnings of an example').toEqual([]);
   });
 }
 

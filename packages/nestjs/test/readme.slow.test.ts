@@ -54,6 +54,11 @@ interface Producer {
   send(to: string, jobId: string): Promise<Job>;
 }
 
+interface Shop {
+  price(item: string): Promise<number>;
+  order(item: string, jobId: string): Promise<Job>;
+}
+
 let cluster: Cluster;
 beforeAll(async () => {
   cluster = await startCluster({ replicas: 1, sentinels: 1, names: ['mymaster', 'jobs'] });
@@ -215,6 +220,28 @@ test('the queue processes a job, and ignores a retry', async () => {
   await running.app.get<Producer>('producer').send('Ada', 'letter-1');
   const queue = running.app.get<Queue>(getQueueToken('letters'), inAnyModule);
   expect(await queue.getJobCountByTypes('waiting', 'active', 'completed')).toBe(1);
+});
+
+test('the recipe with a cache and a queue needs no other module, and works across a failover', async () => {
+  await using own = await startCluster({ replicas: 2, sentinels: 1, downAfterMs: 30_000 });
+  const { exports } = await run('class Shop', 'export { AppModule, Shop };', (code) =>
+    withSentinels(code, own.sentinels),
+  );
+  await using running = await start([exports['AppModule'] as Type]);
+  const shop = running.app.get(exports['Shop'] as Type<Shop>);
+  const queue = running.app.get<Queue>(getQueueToken('orders'), inAnyModule);
+  const old = await own.master();
+  expect(await shop.price('tea')).toBe(3);
+  await shop.order('tea', 'order-1');
+  await eventually(async () => expect(await queue.getCompletedCount()).toBe(1));
+
+  await own.failover();
+  await own.masterAfter(old);
+  const master = await own.settled();
+  await shop.order('milk', 'order-2');
+
+  expect(await master.command('TTL', 'app::price:tea')).toBeGreaterThan(0);
+  await eventually(async () => expect(await queue.getCompletedCount()).toBe(2));
 });
 
 test('after a crash, the producer times out, prints nothing, and adds its job later', async () => {

@@ -1,0 +1,70 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseExamples, runExample, type Example } from '@switchmaster/test-support/readme';
+import { startCluster, type Cluster } from '@switchmaster/testing';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { blocksOf, readPage } from './documented-servers.ts';
+
+const from = import.meta.url;
+
+let cluster: Cluster;
+beforeAll(async () => {
+  // The store loads its adapter on demand, and compiling those sources can outlast the timeout of the first read.
+  await import('@switchmaster/node-redis');
+  cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
+});
+afterAll(() => cluster.stop());
+
+/** The `js` block of a page that contains this text. */
+async function blockWith(page: string, text: string): Promise<string> {
+  const found = blocksOf(await readPage(page), 'js').find((block) => block.includes(text));
+  if (found === undefined) throw new Error(`${page}.md has no example with "${text}".`);
+  return found;
+}
+
+async function outputOf(code: string, { sentinels } = cluster): Promise<readonly string[]> {
+  return (await runExample({ heading: '', code, expectedOutput: [] }, { from, sentinels })).output;
+}
+
+test('the examples of guarantees.md print what they state', async () => {
+  const examples = parseExamples(await readPage('guarantees'));
+  expect(examples).not.toEqual([]);
+  for (const example of examples) {
+    const { output } = await runExample(example, { from, sentinels: cluster.sentinels });
+    expect(output).toEqual(example.expectedOutput);
+  }
+});
+
+test('the handler of serverless.md counts its calls', async () => {
+  const [example] = parseExamples(await readPage('serverless')) as [Example];
+  const append = 'console.log(await handler(), await handler()); await redis.quit();';
+  const { output } = await runExample(example, { from, sentinels: cluster.sentinels, append });
+  expect(output).toEqual(['1 2']);
+});
+
+test('the resolver of options.md reads its options from the environment', async () => {
+  vi.stubEnv('REDIS_SENTINELS', cluster.sentinelHandles.map(({ address }) => address).join(','));
+  vi.stubEnv('REDIS_SENTINEL_NAME', cluster.name);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const code = await blockWith('options', 'optionsFromEnv');
+  expect(await outputOf(`${code} console.log(resolver.name);`)).toEqual([cluster.name]);
+});
+
+test('the resolver of options.md logs in with the password from a file', async () => {
+  await using own = await startCluster({ replicas: 0, sentinels: 1, nodePassword: 'secret' });
+  const folder = await mkdtemp(join(tmpdir(), 'switchmaster-secrets-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  await writeFile(join(folder, 'redis-password'), 'secret\n');
+  const code = (await blockWith('options', 'credentials'))
+    .replace('/run/secrets', folder)
+    .replace('await resolver.master()', 'console.log(($&).port)');
+  expect(await outputOf(code, own)).toEqual([String((await own.master()).port)]);
+});
+
+test('the copy of a reply in clients.md keeps only its own bytes in memory', async () => {
+  const code = `const reply = Buffer.from('token');
+    ${await blockWith('clients', 'Buffer')}
+    console.log(String(copy), copy.buffer.byteLength);`;
+  expect(await outputOf(code)).toEqual(['token 5']);
+});
