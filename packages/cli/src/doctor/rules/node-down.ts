@@ -14,7 +14,7 @@ export const nodeDown: Rule = {
     const replicas = replicasOf(snapshot).filter((node) => isDown(snapshot, node));
     return [
       ...masterDown(snapshot),
-      ...replicas.map((node) => replicaDown(node, snapshot)),
+      ...replicas.map((node) => replicaDown(node, replicas, snapshot)),
       ...checkParallelSyncs(snapshot, replicas),
     ];
   },
@@ -41,14 +41,31 @@ function masterDown(snapshot: Snapshot): Finding[] {
   ];
 }
 
-function replicaDown(node: NodeSnapshot, snapshot: Snapshot): Finding {
+function replicaDown(node: NodeSnapshot, down: readonly NodeSnapshot[], snapshot: Snapshot): Finding {
   return {
     severity: 'warning',
     what: `Replica ${formatAddress(node.address)} is down: ${failureReason(node.failure)}.`,
     why: 'The deployment has one fewer copy of the data, and one fewer replica that can be promoted.',
-    todo: resetSentinels('Restart it, or make the sentinels forget it.', snapshot, 'Was it decommissioned?', [
-      node,
-    ]),
+    todo: restartOrForget(node, down, snapshot),
     about: [formatAddress(node.address)],
   };
+}
+
+/** A reset makes the sentinels forget every replica that is down, so it is offered once for all of them. */
+function restartOrForget(
+  node: NodeSnapshot,
+  down: readonly NodeSnapshot[],
+  snapshot: Snapshot,
+): Finding['todo'] {
+  const [first = node] = down;
+  if (node !== first) return `See the advice for replica ${formatAddress(first.address)}.`;
+  if (down.length === 1)
+    return resetSentinels(
+      'Restart it, or make the sentinels forget it.',
+      snapshot,
+      'Was it decommissioned?',
+      down,
+    );
+  const text = `Restart the ${down.length} replicas that are down, or make the sentinels forget them.`;
+  return resetSentinels(text, snapshot, 'Were all of them decommissioned?', down);
 }
