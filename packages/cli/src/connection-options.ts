@@ -154,6 +154,10 @@ async function readSettings(command: Command, context: Context): Promise<Resolve
   });
   const ofAllMasters = Origins.merge(resolved.map(({ origins }) => origins));
   context.translate = (message) => explainAuthCode(ofAllMasters.translate(message));
+  const ownPort = masters.find(({ settings }) => settings.ownPort)?.settings.ownPort;
+  // That address is not dialed, because the file may be a copy from another host.
+  if (ownPort && (overrides.url ?? overrides.sentinels) === undefined)
+    context.unreachableHint = `If the config file's own sentinel runs on this host, add -h 127.0.0.1 -p ${ownPort}.`;
   for (const line of notes) context.stderr.write(`${line}\n`);
   return resolved;
 }

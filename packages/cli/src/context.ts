@@ -27,6 +27,8 @@ export interface Context {
   ignoresHangup?: boolean;
   /** Whether one password is used for all servers, some of which may not require it. */
   hasSharedPassword: boolean;
+  /** What to try if no sentinel responds. */
+  unreachableHint?: string;
   /** Replaces core's option names in a message with the flags, variables or config keys that the user set. */
   translate: (message: string) => string;
 }

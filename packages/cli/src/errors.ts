@@ -28,9 +28,11 @@ export function exitCodeOf(error: unknown, interrupt: AbortSignal): ExitCode {
 }
 
 /** An error's message, with core's option names replaced by flags and variables. */
-export function messageOf(error: unknown, { translate }: Pick<Context, 'translate'>): string {
-  if (isSwitchmasterError(error)) return translate(error.message);
-  return error instanceof Error ? error.message : String(error);
+export function messageOf(error: unknown, context: Pick<Context, 'translate' | 'unreachableHint'>): string {
+  if (!isSwitchmasterError(error)) return error instanceof Error ? error.message : String(error);
+  const message = context.translate(error.message);
+  const isUnreachable = error.code === 'SENTINELS_UNREACHABLE' || error.code === 'TIMED_OUT';
+  return isUnreachable && context.unreachableHint ? `${message} ${context.unreachableHint}` : message;
 }
 
 /** The `--json` output for an error. `code` is one of core's codes, `USAGE`, `INTERRUPTED` or `FAILED`. */

@@ -1,7 +1,9 @@
 import type { Kind, ServerSettings, Settings } from './settings.ts';
 
 /** A setting's key in the config file. */
-export type SettingPath = Exclude<keyof Settings, Kind | 'keyPassphrase'> | `${Kind}.${keyof ServerSettings}`;
+export type SettingPath =
+  | Exclude<keyof Settings, Kind | 'keyPassphrase' | 'ownPort'>
+  | `${Kind}.${keyof ServerSettings}`;
 
 /** The settings from flags, the environment or a file, and a function that returns a setting's name in that source. */
 export interface Source {

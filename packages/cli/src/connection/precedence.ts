@@ -37,6 +37,7 @@ function dropConflicts(overrides: Settings, settings: Settings): Settings {
 function withoutForeignCredentials(settings: Settings, overrides: Settings): Settings {
   const overrideKeys = addressKeysOf(overrides);
   const settingsKeys = addressKeysOf(settings);
+  if (settings.ownPort) settingsKeys?.add(addressKey({ host: '127.0.0.1', port: Number(settings.ownPort) }));
   const { sentinel = {}, node = {}, mapAddress = {}, ...rest } = settings;
   const hasAny = Object.keys({ ...sentinel, ...node, ...mapAddress }).length > 0;
   if (!hasAny || !overrideKeys || !settingsKeys || [...overrideKeys].every((one) => settingsKeys.has(one)))
@@ -59,7 +60,7 @@ function withoutCredentials(server: ServerSettings = {}): ServerSettings {
 }
 
 /** The keys of the configured addresses, if any. Invalid addresses are reported later. */
-function addressKeysOf({ url, sentinels }: Settings): ReadonlySet<string> | undefined {
+function addressKeysOf({ url, sentinels }: Settings): Set<string> | undefined {
   // `sentinels` may be a URL as well.
   const strings = [url ?? sentinels].flat().filter((one) => typeof one === 'string');
   const addresses = onlyHosts(strings.join(',')) ?? (url === undefined ? sentinels : '');

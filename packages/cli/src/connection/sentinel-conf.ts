@@ -94,7 +94,9 @@ function settingsOf(name: string, lines: readonly Directive[], { own, ...common 
     ...common,
     name,
     // If the file lacks this sentinel's own address, that address is discovered later through the other sentinels.
-    sentinels: own.isExplicit || known.length === 0 ? [own.text, ...known] : known,
+    ...(own.isExplicit || known.length === 0
+      ? { sentinels: [own.text, ...known] }
+      : { sentinels: known, ownPort: own.port }),
     node: { ...common.node, ...credentials(nodeUser, nodePassword) },
   };
 }
@@ -106,7 +108,10 @@ function selectNames(names: readonly string[], file: string, wanted: string | un
   throw new UsageError(`${file}: expected --name to be one of its masters, ${names.join(', ')}, got ${got}`);
 }
 
-function ownAddress(lines: readonly Directive[], usesTls: boolean): { text: string; isExplicit: boolean } {
+function ownAddress(
+  lines: readonly Directive[],
+  usesTls: boolean,
+): { text: string; port: string; isExplicit: boolean } {
   const [, , announced] = lines.findLast((line) => isSentinelDirective(line, 'announce-ip')) ?? [];
   const [, , announcedPort] = lines.findLast((line) => isSentinelDirective(line, 'announce-port')) ?? [];
   const bound = lines
@@ -114,13 +119,14 @@ function ownAddress(lines: readonly Directive[], usesTls: boolean): { text: stri
     ?.slice(1)
     .map((address) => address.replace(/^-/, ''))
     .find((address) => !['*', '0.0.0.0', '::', '::*', '127.0.0.1', '::1'].includes(address));
-  const ports = [announcedPort, usesTls ? valueOf(lines, 'tls-port') : undefined];
-  const port = ports.find(isEnabled) ?? valueOf(lines, 'port') ?? '26379';
+  const tlsPort = usesTls ? valueOf(lines, 'tls-port') : undefined;
+  const port = isEnabled(tlsPort) ? tlsPort : (valueOf(lines, 'port') ?? '26379');
   const host = announced || bound;
-  return { text: joinHostPort(host ?? '127.0.0.1', port), isExplicit: host !== undefined };
+  const text = joinHostPort(host ?? '127.0.0.1', isEnabled(announcedPort) ? announcedPort : port);
+  return { text, port, isExplicit: host !== undefined };
 }
 
-function isEnabled(port: string | undefined): boolean {
+function isEnabled(port: string | undefined): port is string {
   return port !== undefined && port !== '0';
 }
 

@@ -12,6 +12,8 @@ export interface Settings extends Partial<Omit<DeploymentEnvironment, 'sentinels
   readonly auth?: string;
   /** Decrypts the TLS key. Only a `sentinel.conf` sets it. */
   readonly keyPassphrase?: string;
+  /** The port of the sentinel that a `sentinel.conf` belongs to, if `sentinels` lacks that sentinel. */
+  readonly ownPort?: string;
 }
 
 /** Merges the settings of several sources. Later sources take precedence over earlier ones. */
