@@ -52,6 +52,19 @@ test.concurrent('a switchover waits for a busy new master, and restores the prio
   expect(exitCode).toBe(0);
 });
 
+test.concurrent('a switchover fails, and warns in its last line, if the old master accepts a write after the promotion', async () => {
+  await using cluster = await start(30_000);
+  const old = await cluster.master();
+  const output = await failAfter(cluster, 'promote', async (promoted) => {
+    // The demotion waits for the new master.
+    await cluster.freeze(promoted);
+    await old.command('CLIENT', 'UNPAUSE');
+    await old.command('SET', 'key', 'lost');
+    await cluster.thaw(promoted);
+  });
+  expect(output.trimEnd().split('\n').at(-1)).toContain('writes that it has acknowledged may be lost');
+});
+
 describe.concurrent('a switchover fails if the new master', () => {
   test('restarts before the demotion, and its advice keeps the data', async () => {
     await using cluster = await start();

@@ -27,7 +27,7 @@ function tiltReply(tilt: 0 | 1): string {
   return `$17\r\nsentinel_tilt:${tilt}\r\n\r\n`;
 }
 
-function commandsOf({ received }: FakeSentinel, prefix: string): string[] {
+function commandsOf({ received }: FakeSentinel | FakeNode, prefix: string): string[] {
   return received.map(({ text }) => text).filter((text) => text.startsWith(prefix));
 }
 
@@ -54,7 +54,7 @@ async function startFakes({ coordinated = false, maxPauseMs = 20_000, announceme
   const limits = { ...defaultLimits, maxPauseMs, announcementMs };
   const context = new SwitchoverContext(createServers({ ...deployment, ...longTimeouts }), plan, limits);
   return {
-    ...{ candidate, leader, second, third, context },
+    ...{ master, candidate, leader, second, third, context },
     /** The other sentinels that were sent `SENTINEL FAILOVER`. */
     successors: () =>
       Object.entries({ second, third }).flatMap(([name, sentinel]) =>
@@ -132,6 +132,7 @@ describe.concurrent('the sentinel that takes over', () => {
 
   it('runs no coordinated failover', async () => {
     await using fakes = await startFailover({ coordinated: true });
+    fakes.context.progress.offset = 0n;
     await replaceLeader(fakes.context);
     expect(commandsOf(fakes.second, 'SENTINEL FAILOVER')).toEqual(['SENTINEL FAILOVER mymaster']);
   });
@@ -190,6 +191,51 @@ describe.concurrent('SENTINEL FAILOVER', () => {
     await using fakes = await startFakes();
     fakes.leader.reply('sentinel failover', '-INPROG Failover already in progress\r\n');
     await expect(failOver(fakes.context, signal)).rejects.toThrow('INPROG');
+  });
+});
+
+describe.concurrent('a coordinated failover', () => {
+  const { signal } = new AbortController();
+
+  async function startWithBlockedWrites(coordinated = true): Promise<Fakes> {
+    const fakes = await startFakes({ coordinated });
+    fakes.leader.reply('sentinel failover', '+OK\r\n');
+    fakes.master.reply('client unpause', () => {
+      fakes.master.offset = 50;
+      return '+OK\r\n';
+    });
+    return fakes;
+  }
+
+  it.each([
+    [true, ['CLIENT UNPAUSE', 'CLIENT PAUSE 25000 WRITE']],
+    [false, []],
+  ])('is the only kind that lifts the pause for the leader: %s', async (coordinated, expected) => {
+    await using fakes = await startWithBlockedWrites(coordinated);
+    await failOver(fakes.context, signal);
+    const commands = commandsOf(fakes.master, 'CLIENT');
+    expect(commands.slice(commands.indexOf('CLIENT PAUSE 25000 WRITE') + 1)).toEqual(expected);
+  });
+
+  it('is taken over only when the candidate has the writes that were unblocked', async () => {
+    await using fakes = await startWithBlockedWrites();
+    await failOver(fakes.context, signal);
+    await replaceLeader(fakes.context);
+    expect(fakes.successors()).toEqual([]);
+    fakes.candidate.offset = 50;
+    await replaceLeader(fakes.context);
+    expect(fakes.successors()).toEqual(['second']);
+  });
+
+  it('continues if the master is not paused again, but is taken over only after the promotion', async () => {
+    await using fakes = await startWithBlockedWrites();
+    fakes.master.reply('client unpause', denied);
+    expect(await failOver(fakes.context, signal)).toContain('started a coordinated failover');
+    await replaceLeader(fakes.context);
+    expect(fakes.successors()).toEqual([]);
+    fakes.context.progress.promotedAt = performance.now();
+    await replaceLeader(fakes.context);
+    expect(fakes.successors()).toEqual(['second']);
   });
 });
 

@@ -16,6 +16,7 @@ test('a running full synchronization passes the verification, but hides no other
   };
   const limits = { ...defaultLimits, maxPauseMs: 5000, verifyMs: 100 };
   using context = new SwitchoverContext(createServers({ name, sentinels, ...longTimeouts }), plan, limits);
+  Object.assign(context.progress, { offset: 0n, demotedAt: 1, pausedUntil: 2 });
   await candidate.command('CONFIG', 'SET', 'repl-diskless-sync', 'yes');
   await candidate.command('CONFIG', 'SET', 'repl-diskless-sync-delay', 60);
   const startFullSync = async (): Promise<void> => {
@@ -28,7 +29,7 @@ test('a running full synchronization passes the verification, but hides no other
     expect(await verify(context)).toContain(`synchronization of ${old.address} is still running`),
   );
 
-  context.progress.masterRunId = 'before a restart';
+  Object.assign(context.progress, { masterRunId: 'before a restart', demotedRunId: 'after it' });
   await expect(verify(context)).rejects.toThrow(`${old.address} has restarted`);
 
   await cluster.sentinelCommand(0, 'SENTINEL', 'SET', name, 'quorum', 2);

@@ -1,3 +1,5 @@
+import type { LookupFunction } from 'node:net';
+import { TLSSocket } from 'node:tls';
 import { closedAddress } from '@switchmaster/test-support/closed-port';
 import {
   type Cluster,
@@ -13,6 +15,7 @@ import { at, assertNoLeaks, startServer, within } from './support.ts';
 assertNoLeaks();
 
 const tls = selfSignedCertificate();
+const shortCommandTimeout = { connectTimeoutMs: 20_000, commandTimeoutMs: 50 };
 let cluster: Cluster;
 
 beforeAll(async () => {
@@ -79,20 +82,44 @@ it('createServers() rejects a sentinel set', async () => {
   expect(() => createServers({ name: 'm', sentinels })).toThrow('`sentinels`: expected addresses or a URL');
 });
 
-it('a connection to a sentinel is reset after a timeout, so that the command is not retransmitted', async () => {
+it.each(['sentinel', 'node'] as const)(
+  'a connection to a %s is reset after a timeout, so that the command is not retransmitted',
+  async (kind) => {
+    const errors: unknown[] = [];
+    await using silent = await startServer(
+      (socket) => void socket.on('error', (error) => errors.push(error)).resume(),
+    );
+    const { host, port } = silent;
+    const servers = createServers({ name: 'm', sentinels: [{ host, port }], ...shortCommandTimeout });
+    using connection = await servers.connect(kind, { host, port });
+    await eventually(() => expect(silent.sockets.size).toBe(1));
+    await expect(connection.request('PING')).rejects.toMatchObject({ code: 'TIMED_OUT' });
+    await eventually(() => expect(errors).toMatchObject([{ code: 'ECONNRESET' }]));
+  },
+);
+
+it('a TLS connection is reset after a timeout too', async () => {
   const errors: unknown[] = [];
-  await using silent = await startServer(
-    (socket) => void socket.on('error', (error) => errors.push(error)).resume(),
-  );
-  const { host, port } = silent;
-  const servers = createServers({
-    name: 'm',
-    sentinels: [{ host, port }],
-    connectTimeoutMs: 20_000,
-    commandTimeoutMs: 50,
+  await using silent = await startServer((socket) => {
+    new TLSSocket(socket, { isServer: true, ...tls }).on('error', (error) => errors.push(error)).resume();
   });
-  using sentinel = await servers.connect('sentinel', { host, port });
-  await eventually(() => expect(silent.sockets.size).toBe(1));
-  await expect(sentinel.request('SENTINEL', 'FAILOVER', 'm')).rejects.toMatchObject({ code: 'TIMED_OUT' });
+  const { host, port } = silent;
+  const node = { tls: { ca: tls.ca, servername: 'localhost' } };
+  const servers = createServers({ name: 'm', sentinels: [{ host, port }], node, ...shortCommandTimeout });
+  using connection = await servers.connect('node', { host, port });
+  await expect(connection.request('PING')).rejects.toMatchObject({ code: 'TIMED_OUT' });
   await eventually(() => expect(errors).toMatchObject([{ code: 'ECONNRESET' }]));
+});
+
+it('a TLS connection reaches the second address of a host name', async () => {
+  const { host, port } = await cluster.master();
+  const lookup: LookupFunction = (_host, _options, callback) =>
+    callback(null, [
+      { address: '::1', family: 6 },
+      { address: host, family: 4 },
+    ]);
+  const node = { password: 'secret', tls: { ca: tls.ca, lookup } };
+  const servers = createServers({ name: 'm', sentinels: cluster.sentinels, node, connectTimeoutMs: 20_000 });
+  using connection = await servers.connect('node', { host: 'localhost', port });
+  expect(await connection.request('PING')).toBe('PONG');
 });

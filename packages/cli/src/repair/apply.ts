@@ -32,7 +32,8 @@ export async function applyFix(servers: Servers, name: string, fix: Fix): Promis
   );
   switch (fix.kind) {
     case 'demote':
-      return await demoteAndKillClients(connection, fix.master);
+      await demoteAndKillClients(connection, fix.master);
+      return;
     case 'priority':
     case 'ping-period':
       await connection.request('CONFIG', 'SET', settingNames[fix.kind], fix.original);

@@ -43,7 +43,12 @@ Examples:
 
 Works with any client that supports Sentinel. A failure before the promotion
 rolls the switchover back. Exits with 1 if the switchover was refused, rolled
-back or left unfinished, and with 130 if Ctrl-C rolled it back.`;
+back or left unfinished, or if writes may be lost, and with 130 if Ctrl-C
+rolled it back.
+
+Prefer the default to --coordinated. With that flag, clients may see READONLY.
+If the leading sentinel is cut off from the master, plain clients cannot write
+for about a minute, instead of a second.`;
 
 export function registerSwitchover(program: Command, context: Context): void {
   const command = program
@@ -61,7 +66,7 @@ export function registerSwitchover(program: Command, context: Context): void {
       5000,
     )
     .option('--max-lag-bytes <bytes>', 'maximum replication lag at the start', parseBytes, 1_048_576)
-    .option('--coordinated', 'use the coordinated failover of Valkey 9 (clients may see READONLY)')
+    .option('--coordinated', 'use the coordinated failover of Valkey 9 (not recommended)')
     .option('--force', 'continue despite problems that the doctor finds')
     .option('--dry-run', 'print the plan and change nothing')
     .option('-y, --yes', 'do not ask for confirmation')
@@ -159,9 +164,12 @@ async function execute(
   signal.removeEventListener('abort', noteInterrupt);
   const report = reportOf(plan, switchover.progress, steps);
   output.json(report);
-  const isDown = await isNewMasterDown(switchover, report);
-  const hint = switchover.progress.isDemotionSkipped ? skippedDemotionHint(switchover) : undefined;
-  output.text(`\n${conclusion(report, output, { isNewMasterDown: isDown, skippedDemotionHint: hint })}`);
+  const finalState = {
+    isNewMasterDown: await isNewMasterDown(switchover, report),
+    skippedDemotionHint: switchover.progress.isDemotionSkipped ? skippedDemotionHint(switchover) : undefined,
+    possibleLoss: switchover.progress.possibleLoss,
+  };
+  output.text(`\n${conclusion(report, output, finalState)}`);
   if (report.verdict === 'switched') return exitCodes.ok;
   return report.verdict === 'rolled-back' && signal.aborted ? exitCodes.interrupted : exitCodes.failed;
 }

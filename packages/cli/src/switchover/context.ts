@@ -29,7 +29,9 @@ export interface Progress {
   pausedAt?: number;
   /** When `CLIENT PAUSE` was last sent. */
   renewedAt?: number;
-  /** The master's final replication offset, once writes are paused. */
+  /** The earliest time at which the write pause that the master has confirmed can expire. */
+  pausedUntil?: number;
+  /** The master's final replication offset, which the candidate must reach. Deleted if the pause may have been interrupted. */
   offset?: bigint;
   /** The candidate's run ID when it reached that offset. */
   runId?: string | undefined;
@@ -44,7 +46,14 @@ export interface Progress {
   /** A node that Sentinel has promoted instead of the candidate, or in a failover that someone else started. */
   unplannedMaster?: NodeAddress;
   promotedAt?: number;
+  /** When the old master confirmed that it is a replica. */
   demotedAt?: number;
+  /** The old master's offset at its demotion. Unknown if it was already a replica, or the reply was lost. */
+  offsetAtDemotion?: bigint;
+  /** The old master's run ID after its demotion. */
+  demotedRunId?: string | undefined;
+  /** Why acknowledged writes may be lost. */
+  possibleLoss?: string;
   resumedAt?: number;
   /**
    * The `down-after-milliseconds` that was overridden. `switchmaster pause` may have changed it since the plan was
@@ -112,6 +121,7 @@ export class SwitchoverContext implements Disposable {
     this.#candidate = new ReconnectingConnection(this.servers, 'node', address);
     this.progress.unplannedMaster = address;
     this.progress.runId = undefined;
+    delete this.progress.offset;
   }
 
   [Symbol.dispose](): void {

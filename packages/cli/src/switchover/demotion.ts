@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { restoreSettings, rewriteConfig } from './overrides.ts';
 import { demotionDeadline } from './pause.ts';
-import { assertNoRestart, recoveryHint } from './restart.ts';
-import { queryRole } from './role.ts';
+import { assertNoRestart, queryRunId, recoveryHint } from './restart.ts';
+import { isMaster, parseRole, queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
 import { FatalError, pollUntil } from './poll.ts';
 import { assertHasEveryWrite, backupHint } from './unplanned-promotion.ts';
 import { withoutPeriod } from '../doctor/format.ts';
-import type { NodeAddress } from '@switchmaster/core';
+import type { NodeAddress, Reply } from '@switchmaster/core';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 
 const killClients = ['normal', 'pubsub'].map((type) => ['CLIENT', 'KILL', 'TYPE', type]);
@@ -16,13 +16,17 @@ const killClients = ['normal', 'pubsub'].map((type) => ['CLIENT', 'KILL', 'TYPE'
  * Turns a master into a replica and disconnects its clients, so paused writes are never acknowledged and clients query
  * the sentinels again. The commands run in one transaction, as they do when Sentinel sends them: a client blocked in
  * `BLPOP` then sees a closed connection instead of `-UNBLOCKED`.
+ *
+ * @param queries Run first in the same transaction, whose replies are returned.
  */
 export async function demoteAndKillClients(
   connection: ReconnectingConnection,
   { host, port }: NodeAddress,
-): Promise<void> {
-  await connection.transaction(['REPLICAOF', host, port], ...killClients);
+  ...queries: readonly (readonly string[])[]
+): Promise<readonly Reply[]> {
+  const replies = await connection.transaction(...queries, ['REPLICAOF', host, port], ...killClients);
   await rewriteConfig(connection);
+  return replies;
 }
 
 /**
@@ -41,12 +45,43 @@ export async function demote(context: SwitchoverContext): Promise<string> {
   // In a coordinated failover, the old master has already demoted itself.
   if (!context.plan.coordinated || progress.unplannedMaster) await checkNewMaster(context);
   try {
-    await demoteAndKillClients(master, candidate.address);
+    await sendDemotion(context);
+    await recordDemotion(context);
   } catch (error) {
-    await awaitDemotionBySentinels(context, error as Error);
+    await retryDemotion(context, error as Error);
   }
-  progress.demotedAt = performance.now();
   return `${master.label} is now a replica of ${candidate.label}`;
+}
+
+async function sendDemotion({ master, candidate, progress }: SwitchoverContext): Promise<void> {
+  const [reply = null] = await demoteAndKillClients(master, candidate.address, ['ROLE']);
+  const role = parseRole(reply, master.label);
+  if (role.kind === 'master') progress.offsetAtDemotion = role.offset;
+}
+
+async function recordDemotion({ master, progress }: SwitchoverContext): Promise<true> {
+  progress.demotedAt ??= performance.now();
+  progress.demotedRunId = await queryRunId(master);
+  return true;
+}
+
+/**
+ * Tries again whenever the old master replies. The sentinels would demote it only after the write pause has expired, and
+ * up to ten seconds later if they were cut off from it too.
+ */
+async function retryDemotion(context: SwitchoverContext, { message }: Error): Promise<void> {
+  const { master, candidate } = context;
+  const attempt = async (): Promise<true | undefined> => {
+    if ((await queryRole(master)).kind === 'master') {
+      // The new master may have failed during the wait.
+      await checkNewMaster(context);
+      if (!(await isMaster(candidate))) return undefined;
+      await sendDemotion(context);
+    }
+    return await recordDemotion(context);
+  };
+  const what = `the demotion of ${master.label} (${withoutPeriod(message)})`;
+  await pollUntil(attempt, { deadline: demotionDeadline(context), intervalMs: 50, what });
 }
 
 /** A demoted master copies whatever the new one has. One that does not respond may be about to restart empty. */
@@ -71,7 +106,7 @@ async function checkNewMaster(context: SwitchoverContext): Promise<void> {
     });
   } catch (error) {
     progress.isDemotionSkipped = true;
-    throw new Error(`${withoutPeriod((error as Error).message)}. ${skippedDemotionHint(context)}`, {
+    throw new FatalError(`${withoutPeriod((error as Error).message)}. ${skippedDemotionHint(context)}`, {
       cause: error,
     });
   }
@@ -79,13 +114,4 @@ async function checkNewMaster(context: SwitchoverContext): Promise<void> {
 
 export function skippedDemotionHint(context: SwitchoverContext): string {
   return context.progress.unplannedMaster ? backupHint(context) : recoveryHint(context);
-}
-
-/** If this process cannot demote the old master, the sentinels demote it when the write pause expires. */
-async function awaitDemotionBySentinels(context: SwitchoverContext, { message }: Error): Promise<void> {
-  const isDemoted = async (): Promise<true | undefined> => {
-    return (await queryRole(context.master)).kind === 'replica' ? true : undefined;
-  };
-  const what = `the sentinels to demote ${context.master.label} (${message})`;
-  await pollUntil(isDemoted, { deadline: demotionDeadline(context), intervalMs: 50, what });
 }

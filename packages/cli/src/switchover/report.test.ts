@@ -42,3 +42,9 @@ test.each([
     expect(conclusion(report, output, { isNewMasterDown, skippedDemotionHint })).toMatch(expected);
   },
 );
+
+test('an undone promotion warns of lost writes', () => {
+  const steps = [{ action: 'take-back', outcome: 'done', detail: '', tookMs: 1 }] as const;
+  const text = conclusion({ verdict: 'rolled-back', from: 'a:1', to: 'b:2', pausedMs: 5, steps }, output);
+  expect(text).toMatch(/may be lost\. Rolled back/);
+});

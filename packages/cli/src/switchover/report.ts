@@ -120,13 +120,27 @@ export interface FinalState {
   readonly isNewMasterDown?: boolean;
   /** How to keep the data of an old master that was not demoted. */
   readonly skippedDemotionHint?: string | undefined;
+  /** Why acknowledged writes may be lost. */
+  readonly possibleLoss?: string | undefined;
+}
+
+/** The last line of the output. A possible loss comes first. */
+export function conclusion(report: Report, output: Output, state: FinalState = {}): string {
+  const loss = state.possibleLoss ?? lossByRollback(report);
+  const result = describeResult(report, output, state);
+  return loss === undefined ? result : `${output.colors.red(`${loss}.`)} ${result}`;
+}
+
+function lossByRollback({ to, steps }: Report): string | undefined {
+  if (!steps.some(({ action }) => action === 'take-back')) return undefined;
+  return `No sentinel confirmed the promotion of ${to}, so writes that clients have sent since then may be lost`;
 }
 
 /** Describes the result, with a hint for each failed cleanup step. */
-export function conclusion(
+function describeResult(
   { verdict, from, to, pausedMs, steps }: Report,
   { colors }: Output,
-  { isNewMasterDown = false, skippedDemotionHint }: FinalState = {},
+  { isNewMasterDown = false, skippedDemotionHint }: FinalState,
 ): string {
   const down = `The new master ${to} is down or unreachable.`;
   if (skippedDemotionHint !== undefined)

@@ -23,15 +23,6 @@ export async function assertNoRestart({ candidate, progress }: SwitchoverContext
   throw new FatalError(`${candidate.label} has restarted, and may have lost data`);
 }
 
-/** A restart ends the write pause. A master that cannot be queried is left to the other checks. */
-export async function assertPauseHeld({ master, progress }: SwitchoverContext): Promise<void> {
-  const runId = progress.masterRunId && (await queryRunId(master).catch(() => undefined));
-  if (runId === undefined || runId === progress.masterRunId) return;
-  throw new Error(
-    `${master.label} has restarted, so writes that it accepted before its demotion may be lost`,
-  );
-}
-
 /**
  * Copies the data to the new master, because another failover could promote a replica that has lost it too. The longer
  * write pause blocks the sentinels' `REPLICAOF`: see `demotesAfterPause()`.

@@ -5,6 +5,7 @@ import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { parseInfo, toRows } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
 import { requestFailover } from './leader.ts';
+import { queryRole } from './role.ts';
 
 /**
  * How long a leader gets for the promotion, and again for the announcement. A healthy one needs 0.3 s and 1.2 s.
@@ -33,6 +34,7 @@ export function isOverdue(startedAt: number): boolean {
  */
 export async function replaceLeader(context: SwitchoverContext, deadline: number = Infinity): Promise<void> {
   if (context.progress.leaders.length !== 1) return;
+  if (context.plan.coordinated && (await mayLackWrites(context))) return;
   const next = await findNextLeader(context);
   // The old master cannot repeat its part of a coordinated failover.
   const coordinated = false;
@@ -43,6 +45,12 @@ export async function replaceLeader(context: SwitchoverContext, deadline: number
 export function describeTakeover({ progress }: SwitchoverContext): string | undefined {
   const [first, second] = progress.leaders;
   return first && second && `sentinel ${second.label} took over from sentinel ${first.label}`;
+}
+
+/** `unblockLeader()` lets writes through, and an ordinary failover would not wait for the candidate to receive them. */
+async function mayLackWrites({ candidate, progress }: SwitchoverContext): Promise<boolean> {
+  if (progress.promotedAt !== undefined) return false;
+  return progress.offset === undefined || (await queryRole(candidate)).offset < progress.offset;
 }
 
 async function findNextLeader(context: SwitchoverContext): Promise<ReconnectingConnection | undefined> {

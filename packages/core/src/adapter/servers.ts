@@ -73,8 +73,8 @@ export function createServers(options: Deployment): Servers {
     nodes: source.kind === 'node' ? source.addresses : [],
     async connect(kind, address, { signal = new AbortController().signal } = {}) {
       const endpoint = endpointAt(address, kind, kind === 'sentinel' ? source.server : node, parsed);
-      // A `SENTINEL FAILOVER` that arrives long after its timeout would start a failover that nobody expects.
-      const settings = { replyLimits, resetsOnTimeout: kind === 'sentinel' };
+      // A `SENTINEL FAILOVER` or `CLIENT PAUSE` that arrives long after its timeout would cause a failover that nobody expects.
+      const settings = { replyLimits, resetsOnTimeout: true };
       return serverConnection(await keepingAlive(openNode({ ...endpoint, ...settings }, signal)), endpoint);
     },
   };

@@ -5,7 +5,7 @@ import { deadline, nextTick, now } from '../clock.ts';
 import { SwitchmasterError, toSentence, type SwitchmasterErrorCode } from '../errors.ts';
 import type { Query, Restriction } from '../auth/permissions.ts';
 import { currentCredentials, DynamicCredentials, type StaticCredentials } from '../auth/credentials.ts';
-import { dial, describeEndpoint, describeTlsError, hasReplied, type Endpoint } from './dial.ts';
+import { dial, describeEndpoint, describeTlsError, hasReplied, reset, type Endpoint } from './dial.ts';
 import { connectWithFallback } from './plain-text-fallback.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import { commandName, isAuthError, isUnsupportedOrDenied, isNoPasswordSet, type Command } from './command.ts';
@@ -242,8 +242,7 @@ export class Connection {
       const { commandTimeoutMs } = this.#endpoint;
       const cancelDeadline = deadline(commandTimeoutMs, () => {
         const names = [...new Set(commands.map(commandName))].join(', ');
-        if (this.#endpoint.resetsOnTimeout && !(this.#socket instanceof TLSSocket))
-          this.#socket.resetAndDestroy();
+        if (this.#endpoint.resetsOnTimeout) reset(this.#socket);
         this.destroy(this.#error('TIMED_OUT', `did not reply to ${names} within ${commandTimeoutMs} ms`));
       });
       this.#pending.push({ expected, endsOnError, replies: [], cancelDeadline, resolve, reject });
