@@ -63,6 +63,7 @@ test.concurrent('a switchover fails, and warns in its last line, if the old mast
     await cluster.thaw(promoted);
   });
   expect(output.trimEnd().split('\n').at(-1)).toContain('writes that it has acknowledged may be lost');
+  expect(output).not.toContain('Writes were paused');
 });
 
 describe.concurrent('a switchover fails if the new master', () => {

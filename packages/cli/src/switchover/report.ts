@@ -140,7 +140,7 @@ function lossByRollback({ to, steps }: Report): string | undefined {
 function describeResult(
   { verdict, from, to, pausedMs, steps }: Report,
   { colors }: Output,
-  { isNewMasterDown = false, skippedDemotionHint }: FinalState,
+  { isNewMasterDown = false, skippedDemotionHint, possibleLoss }: FinalState,
 ): string {
   const down = `The new master ${to} is down or unreachable.`;
   if (skippedDemotionHint !== undefined)
@@ -148,7 +148,7 @@ function describeResult(
   const first = isNewMasterDown
     ? colors.red(`${down} Run "switchmaster doctor" before you start it.`)
     : headline(verdict, from, to, colors);
-  const pauseNote = pausedMs === undefined ? '' : ` Writes were paused for ${pausedMs} ms.`;
+  const pauseNote = pausedMs === undefined || possibleLoss ? '' : ` Writes were paused for ${pausedMs} ms.`;
   // The old master must not replicate a node that may restart without its data.
   const failed = steps.filter(
     ({ action, outcome }) => outcome === 'failed' && !(isNewMasterDown && action === 'demote'),
