@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { unreachable } from '../../../test/broken-snapshots.ts';
 import { aNode, aSentinel, healthySnapshot, replicaRow } from '../../../test/healthy-snapshot.ts';
+import { aContext } from '../../../test/program.ts';
+import { createOutput } from '../../output.ts';
+import { renderReport } from '../render.ts';
 import { runRules } from '../run-rules.ts';
 import { nodeDown } from './node-down.ts';
 
@@ -16,6 +19,11 @@ test.each([
     sentinels: [aSentinel(1, { replicas })],
     nodes: [...healthySnapshot().nodes, ...nodes],
   });
-  const offers = runRules(snapshot, [nodeDown]).filter(({ todo }) => todo.includes('SENTINEL RESET'));
-  expect(offers.map(({ question }) => question)).toEqual(questions);
+  const output = createOutput(aContext().context, {});
+  const report = renderReport(snapshot, runRules(snapshot, [nodeDown]), {
+    ...output,
+    width: 200,
+    lines: () => [],
+  });
+  expect(report.match(/W\w+ [\w ]+ decommissioned\?(?= If so, run)/g) ?? []).toEqual(questions);
 });

@@ -46,19 +46,13 @@ function replicaDown(node: NodeSnapshot, down: readonly NodeSnapshot[], snapshot
     severity: 'warning',
     what: `Replica ${formatAddress(node.address)} is down: ${failureReason(node.failure)}.`,
     why: 'The deployment has one fewer copy of the data, and one fewer replica that can be promoted.',
-    todo: restartOrForget(node, down, snapshot),
+    todo: restartOrForget(down, snapshot),
     about: [formatAddress(node.address)],
   };
 }
 
-/** A reset makes the sentinels forget every replica that is down, so it is offered once for all of them. */
-function restartOrForget(
-  node: NodeSnapshot,
-  down: readonly NodeSnapshot[],
-  snapshot: Snapshot,
-): Finding['todo'] {
-  const [first = node] = down;
-  if (node !== first) return `See the advice for replica ${formatAddress(first.address)}.`;
+/** A reset drops every replica that is down. So all get the same advice, which the report prints once. */
+function restartOrForget(down: readonly NodeSnapshot[], snapshot: Snapshot): Finding['todo'] {
   if (down.length === 1)
     return resetSentinels(
       'Restart it, or make the sentinels forget it.',
@@ -66,6 +60,6 @@ function restartOrForget(
       'Was it decommissioned?',
       down,
     );
-  const text = `Restart the ${down.length} replicas that are down, or make the sentinels forget them.`;
+  const text = 'Restart the replicas that are down, or make the sentinels forget them.';
   return resetSentinels(text, snapshot, 'Were all of them decommissioned?', down);
 }
