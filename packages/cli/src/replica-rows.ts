@@ -1,4 +1,5 @@
 import { formatAddress } from '@switchmaster/core';
+import { list } from './doctor/format.ts';
 import { parseFields, type Row } from './replies.ts';
 
 /*
@@ -39,4 +40,9 @@ export function isResponsive(row: Row): boolean {
 /** Whether the row shows a synchronized replica that is still connected. */
 export function isReplicating(row: Row, masterInfo: Row): boolean {
   return isSynchronized(row, masterInfo) && isResponsive(row);
+}
+
+export function describeRunningSync(replicas: readonly string[]): string | undefined {
+  if (replicas.length === 0) return undefined;
+  return `a full synchronization of ${list(replicas)} is still running; wait for it before you stop a node`;
 }

@@ -1,5 +1,4 @@
-import type { NodeAddress, ServerOptions } from '@switchmaster/core';
-import type { Settings } from './settings.ts';
+import type { NodeAddress, SentinelSetOptions, ServerOptions } from '@switchmaster/core';
 
 /** The addresses and credentials of a deployment. `createResolver()` and `createServers()` accept it unchanged. */
 export interface ConnectionOptions {
@@ -15,5 +14,5 @@ export interface ConnectionOptions {
 
 /** The connection options before the name is known. */
 export interface UnnamedConnectionOptions extends Omit<ConnectionOptions, 'name' | 'sentinels'> {
-  readonly sentinels: NonNullable<Settings['sentinels']>;
+  readonly sentinels: NonNullable<SentinelSetOptions['sentinels']>;
 }

@@ -1,11 +1,10 @@
-import { formatAddress } from '@switchmaster/core';
-import Table from 'cli-table3';
 import type { Colors, Output } from '../output.ts';
 import { wrap } from '../wrap.ts';
 import type { Command } from './advice.ts';
 import type { Diagnosis } from './run-rules.ts';
 import { headlineOf } from './headline.ts';
-import { membersOf, type MemberRow } from './members.ts';
+import { membersOf } from './members.ts';
+import { renderMembers } from './render-members.ts';
 import { severities, type Severity } from './rule.ts';
 import type { Snapshot } from './snapshot.ts';
 import { count, groupBy, list } from './format.ts';
@@ -44,28 +43,6 @@ export function renderReport(
   return isCutOff && worst?.severity === 'problem'
     ? `${report}\n${wrap(`Most urgent: ${worst.what}`, width).map(paint).join('\n')}`
     : report;
-}
-
-/** Labels for the states whose JSON names do not explain themselves. */
-const stateLabels: Readonly<Partial<Record<MemberRow['state'], string>>> = {
-  silent: 'timed out',
-  busy: 'busy running a script',
-  full: 'maxclients reached',
-  refused: 'credentials refused',
-  protected: 'protected mode',
-  certificate: 'certificate rejected',
-};
-
-export function renderMembers(members: readonly MemberRow[], colors: Colors): string {
-  const table = new Table({
-    style: { head: [], border: [], 'padding-left': 0, 'padding-right': 0 },
-    chars: { ...noBorders, left: '  ', middle: '   ' },
-  });
-  for (const { role, address, version, state } of members) {
-    const shown = state === 'ok' ? colors.green(state) : colors.red(stateLabels[state] ?? state);
-    table.push([role, formatAddress(address), version ?? '', shown]);
-  }
-  return table.toString().replaceAll(/ +$/gm, '');
 }
 
 /** Merges findings that differ only in the server. */
@@ -109,20 +86,3 @@ export function formatCounts(findings: readonly Diagnosis[], colors?: Colors): s
 function colorOf(severity: Severity, colors: Colors): (text: string) => string {
   return { problem: colors.red, warning: colors.yellow, note: colors.cyan }[severity];
 }
-
-const noBorders = {
-  top: '',
-  'top-mid': '',
-  'top-left': '',
-  'top-right': '',
-  mid: '',
-  'mid-mid': '',
-  left: '',
-  'left-mid': '',
-  bottom: '',
-  'bottom-mid': '',
-  'bottom-left': '',
-  'bottom-right': '',
-  right: '',
-  'right-mid': '',
-};

@@ -2,9 +2,8 @@ import type { ConnectionOptions } from '../connection-options.ts';
 import { openDeployment } from '../deployment.ts';
 import { skipClientList } from '../doctor/client-list.ts';
 import { collectSnapshot } from '../doctor/collect.ts';
-import { unsynchronizedReplicas } from '../replica-rows.ts';
+import { describeRunningSync, unsynchronizedReplicas } from '../replica-rows.ts';
 import { parseInfo } from '../replies.ts';
-import { describeRunningSync } from '../switchover/full-sync.ts';
 import { secondAddressWarnings } from '../switchover/second-address.ts';
 import type { DrillTarget } from './target.ts';
 

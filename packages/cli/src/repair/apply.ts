@@ -2,8 +2,7 @@ import { formatAddress, type Servers } from '@switchmaster/core';
 import { endPause } from '../pause/apply.ts';
 import { setDownAfter } from '../pause/down-after.ts';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
-import { demoteAndKillClients } from '../switchover/demotion.ts';
-import { rewriteConfig } from '../switchover/overrides.ts';
+import { demoteAndKillClients, rewriteConfig } from '../reconfigure.ts';
 import { temporaryDownAfterMs } from '../switchover/temporary-settings.ts';
 import { type Fix, settingNames } from './fixes.ts';
 

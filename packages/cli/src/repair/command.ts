@@ -31,7 +31,7 @@ import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { createOutput, type Output } from '../output.ts';
 import { formatPause, pauseOf } from '../pause/state.ts';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
-import { findLockHolder } from '../switchover/lock.ts';
+import { findLockHolder } from '../switchover-lock.ts';
 import { bulletList, wrap } from '../wrap.ts';
 import { applyFix, describeFix } from './apply.ts';
 import {

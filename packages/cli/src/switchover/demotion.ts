@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { restoreSettings, rewriteConfig } from './overrides.ts';
+import { restoreSettings } from './overrides.ts';
 import { demotionDeadline } from './pause.ts';
 import { assertNoRestart, queryRunId, recoveryHint } from './restart.ts';
 import { isMaster, parseRole, queryRole } from './role.ts';
@@ -7,27 +7,7 @@ import type { SwitchoverContext } from './context.ts';
 import { FatalError, pollUntil } from './poll.ts';
 import { assertHasEveryWrite, backupHint } from './unplanned-promotion.ts';
 import { withoutPeriod } from '../doctor/format.ts';
-import type { NodeAddress, Reply } from '@switchmaster/core';
-import type { ReconnectingConnection } from '../reconnecting-connection.ts';
-
-const killClients = ['normal', 'pubsub'].map((type) => ['CLIENT', 'KILL', 'TYPE', type]);
-
-/**
- * Turns a master into a replica and disconnects its clients, so paused writes are never acknowledged and clients query
- * the sentinels again. The commands run in one transaction, as they do when Sentinel sends them: a client blocked in
- * `BLPOP` then sees a closed connection instead of `-UNBLOCKED`.
- *
- * @param queries Run first in the same transaction, whose replies are returned.
- */
-export async function demoteAndKillClients(
-  connection: ReconnectingConnection,
-  { host, port }: NodeAddress,
-  ...queries: readonly (readonly string[])[]
-): Promise<readonly Reply[]> {
-  const replies = await connection.transaction(...queries, ['REPLICAOF', host, port], ...killClients);
-  await rewriteConfig(connection);
-  return replies;
-}
+import { demoteAndKillClients, killClients } from '../reconfigure.ts';
 
 /**
  * A switchmaster client moves at the promotion. It needs about 100 ms to make sure that the paused master has not run its

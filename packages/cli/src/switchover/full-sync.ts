@@ -1,7 +1,6 @@
 import { sameAddress } from '@switchmaster/core';
-import { list } from '../doctor/format.ts';
 import { canRead, versionOf } from '../doctor/rules/mixed-versions.ts';
-import { unsynchronizedReplicas } from '../replica-rows.ts';
+import { describeRunningSync, unsynchronizedReplicas } from '../replica-rows.ts';
 import { parseInfo } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
@@ -15,11 +14,6 @@ export async function describeFullSync(context: SwitchoverContext): Promise<stri
   const advice = await adviseUpgrade(context).catch(() => undefined);
   if (advice !== undefined) return advice;
   return describeRunningSync(await replicasInFullSync(context));
-}
-
-export function describeRunningSync(replicas: readonly string[]): string | undefined {
-  if (replicas.length === 0) return undefined;
-  return `a full synchronization of ${list(replicas)} is still running; wait for it before you stop a node`;
 }
 
 /** Waiting does not help an old master that cannot read the snapshot: it discards its data, and tries again forever. */

@@ -2,6 +2,7 @@ import { formatAddress, isSwitchmasterError, ReplyError } from '@switchmaster/co
 import { withoutPeriod } from '../doctor/format.ts';
 import { isRowOf } from '../doctor/snapshot.ts';
 import { currentDownAfter, overrideDownAfter, queryMaster, setDownAfter } from '../pause/down-after.ts';
+import { rewriteConfig } from '../reconfigure.ts';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { toRows } from '../replies.ts';
 import type { SwitchoverContext } from './context.ts';
@@ -92,13 +93,6 @@ async function restorePings({ master, progress }: SwitchoverContext): Promise<vo
   if (progress.replacedPingPeriod === undefined) return;
   await master.request('CONFIG', 'SET', pingPeriodSetting, progress.replacedPingPeriod);
   if (progress.promotedAt !== undefined) await rewriteConfig(master);
-}
-
-/** Persists the role and the settings. It is not an error if the node has no config file or the ACL forbids it. */
-export async function rewriteConfig(connection: ReconnectingConnection): Promise<void> {
-  await connection.request('CONFIG', 'REWRITE').catch((error: unknown) => {
-    if (!(error instanceof ReplyError)) throw error;
-  });
 }
 
 async function setPriority(node: ReconnectingConnection, priority: number): Promise<void> {

@@ -2,7 +2,7 @@ import { createLogUpdate } from 'log-update';
 import type { TopologySnapshot } from '@switchmaster/core';
 import type { Context } from '../context.ts';
 import { membersOf } from '../doctor/members.ts';
-import { renderMembers } from '../doctor/render.ts';
+import { renderMembers } from '../doctor/render-members.ts';
 import type { Output } from '../output.ts';
 import { quote } from '../quote.ts';
 import { wrap } from '../wrap.ts';
@@ -11,7 +11,8 @@ import { clockMs, type WatchEvent } from './event.ts';
 import { render, renderAll, topologyLines } from './render.ts';
 import type { Health } from './health.ts';
 import type { WatchState } from './state.ts';
-import { phaseTimes, formatFailover, formatEvent } from './format.ts';
+import { phaseTimes, formatFailover } from './failover-format.ts';
+import { formatEvent } from './format.ts';
 
 export interface Display {
   /** `state` is the entry of `all` that `event` belongs to. */

@@ -36,40 +36,6 @@ export type WatchEvent =
     }
   | { readonly type: 'trouble'; readonly at: number; readonly code: string; readonly message: string };
 
-/** The Sentinel Pub/Sub channels that `watch` subscribes to. */
-export const channels: readonly string[] = [
-  '+sdown',
-  '-sdown',
-  '+odown',
-  '-odown',
-  '+try-failover',
-  '+elected-leader',
-  '+selected-slave',
-  '+failover-state-send-slaveof-noone',
-  '+failover-state-wait-promotion',
-  '+promoted-slave',
-  '+switch-master',
-  '+failover-end',
-  '+failover-end-for-timeout',
-  '-failover-abort-not-elected',
-  '-failover-abort-no-good-slave',
-  '-failover-abort-slave-timeout',
-  '-failover-abort-master-timeout',
-  '+slave',
-  '+slave-reconf-done',
-  '+convert-to-slave',
-  '+fix-slave-config',
-  '+sentinel',
-  '+sentinel-address-switch',
-  '+reset-master',
-  '+monitor',
-  '-monitor',
-  '+set',
-  '+reboot',
-  '+tilt',
-  '-tilt',
-];
-
 /** Fractional milliseconds since the epoch, on the same clock as the resolver's events. */
 export function clockMs(): number {
   return performance.timeOrigin + performance.now();

@@ -11,7 +11,8 @@ import {
 } from '@switchmaster/core';
 import type { ConnectionOptions } from '../connection-options.ts';
 import { toAddress, toStrings } from '../replies.ts';
-import { channels, clockMs, type WatchEvent } from './event.ts';
+import { channels } from './channels.ts';
+import { clockMs, type WatchEvent } from './event.ts';
 
 const redialMs = 1000;
 const roleIntervalMs = 50;

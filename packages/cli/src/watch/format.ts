@@ -6,7 +6,6 @@ import {
   sameAddress,
   type SwitchEvent,
 } from '@switchmaster/core';
-import { type Failover, phases } from './failover.ts';
 import type { WatchEvent } from './event.ts';
 
 /** `19:40:03.123`, in the machine's time zone. */
@@ -91,23 +90,4 @@ export function formatLoss({ from, to, bytes, final }: LossEvent): string {
   return bytes === 0
     ? `no writes lost${soFar}`
     : `writes may have been lost: the old master ${old} has ${bytes} bytes${soFar} that the new master lacks`;
-}
-
-const states = { 'under-way': 'in progress', done: 'done', 'called-off': 'aborted' } as const;
-
-/** The observed phases of a failover, each with its offset from the first. */
-export function phaseTimes({
-  times,
-  startedAt,
-}: Failover): { readonly phase: string; readonly ms: number }[] {
-  return phases.flatMap((phase) => {
-    const at = times[phase];
-    return at === undefined ? [] : [{ phase, ms: Math.round(at - startedAt) }];
-  });
-}
-
-export function formatFailover(failover: Failover): string {
-  const { from, to, state, reason } = failover;
-  const times = phaseTimes(failover).map(({ phase, ms }) => `${phase} +${ms}`);
-  return `failover ${from} → ${to ?? '?'} (${states[state]}${reason ? `: ${reason}` : ''}): ${times.join(', ')} ms`;
 }

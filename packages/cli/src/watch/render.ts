@@ -4,7 +4,8 @@ import type { Colors } from '../output.ts';
 import { quote } from '../quote.ts';
 import { wrap } from '../wrap.ts';
 import type { WatchState } from './state.ts';
-import { clockTime, phaseTimes, formatEvent } from './format.ts';
+import { phaseTimes } from './failover-format.ts';
+import { clockTime, formatEvent } from './format.ts';
 
 export interface Canvas {
   readonly width: number;
