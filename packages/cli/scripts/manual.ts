@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { parseSetting } from '@switchmaster/core/internal';
 import type { Command } from 'commander';
 import { format, type FormatConfig } from 'oxfmt';
-import { initialState, type Context } from '../src/context.ts';
+import { initialState, type Context } from '../src/terminal/context.ts';
 import { createProgram } from '../src/main.ts';
 
 const intro = `<!-- Generated from --help by "pnpm --filter switchmaster run manual". -->

@@ -3,7 +3,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { Readable, Writable } from 'node:stream';
 import { type Cluster, eventually, startCluster, until } from '@switchmaster/testing';
-import { initialState } from '../src/context.ts';
+import { initialState } from '../src/terminal/context.ts';
 import { run } from '../src/main.ts';
 import { drawTerminal } from './terminal-picture.ts';
 

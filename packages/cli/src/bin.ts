@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 import { setMaxListeners } from 'node:events';
 import { constants } from 'node:os';
-import { processContext } from './context.ts';
-import { exitCodes } from './exit-code.ts';
+import { processContext } from './terminal/context.ts';
+import { exitCodes } from './terminal/exit-code.ts';
 import { run } from './main.ts';
-import { printable } from './quote.ts';
+import { printable } from './terminal/quote.ts';
 
 const interrupt = new AbortController();
 const stdoutClosed = new AbortController();

@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { Command, CommanderError } from 'commander';
-import { normalizeHelpFlag } from './argv.ts';
-import { registerCompletion } from './completion.ts';
-import type { Context } from './context.ts';
-import { registerDoctor } from './doctor/command.ts';
-import { registerDrill } from './drill/command.ts';
-import { errorJson, exitCodeOf, messageOf } from './errors.ts';
-import { exitCodes, type ExitCode } from './exit-code.ts';
-import { registerGuard } from './guard/command.ts';
-import { hasColors, helpWidth } from './output.ts';
-import { registerPause, registerResume } from './pause/command.ts';
-import { registerProxy } from './proxy/command.ts';
-import { printable, printableJson } from './quote.ts';
-import { registerRepair } from './repair/command.ts';
-import { registerSwitchover } from './switchover/command.ts';
-import { registerWatch } from './watch/command.ts';
+import { normalizeHelpFlag } from './options/argv.ts';
+import { registerCompletion } from './commands/completion/command.ts';
+import type { Context } from './terminal/context.ts';
+import { registerDoctor } from './commands/doctor/command.ts';
+import { registerDrill } from './commands/drill/command.ts';
+import { errorJson, exitCodeOf, messageOf } from './terminal/errors.ts';
+import { exitCodes, type ExitCode } from './terminal/exit-code.ts';
+import { registerGuard } from './commands/guard/command.ts';
+import { hasColors, helpWidth } from './terminal/output.ts';
+import { registerPause, registerResume } from './commands/pause/command.ts';
+import { registerProxy } from './commands/proxy/command.ts';
+import { printable, printableJson } from './terminal/quote.ts';
+import { registerRepair } from './commands/repair/command.ts';
+import { registerSwitchover } from './commands/switchover/command.ts';
+import { registerWatch } from './commands/watch/command.ts';
 
 const epilogue = `
 Exit codes:

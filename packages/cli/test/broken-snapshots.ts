@@ -1,5 +1,5 @@
-import type { Snapshot, ConnectionFailure } from '../src/doctor/snapshot.ts';
-import type { Row } from '../src/replies.ts';
+import type { Snapshot, ConnectionFailure } from '../src/snapshot/snapshot.ts';
+import type { Row } from '../src/servers/replies.ts';
 import {
   aNode,
   aSentinel,

@@ -15,8 +15,8 @@ import {
   type ConnectionOptions,
   readAllConnectionOptions,
   readConnectionOptions,
-} from '../src/connection-options.ts';
-import type { Context } from '../src/context.ts';
+} from '../src/options/connection.ts';
+import type { Context } from '../src/terminal/context.ts';
 import { aContext } from './program.ts';
 
 const systemLookup = dns.lookup;

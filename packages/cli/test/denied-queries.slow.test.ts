@@ -1,6 +1,6 @@
 import { eventually, type InstanceFields, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { expect, it, vi } from 'vitest';
-import { Feed } from '../src/watch/feed.ts';
+import { Feed } from '../src/commands/watch/feed.ts';
 import { assertNoLeaks, longTimeoutFlag } from './doctor-support.ts';
 import { runProgram } from './program.ts';
 

@@ -7,7 +7,7 @@ import {
   startFakeSentinel,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { ReconnectingConnection } from '../src/reconnecting-connection.ts';
+import { ReconnectingConnection } from '../src/servers/reconnecting-connection.ts';
 import { findings, assertNoLeaks, longTimeoutFlag, ofRule } from './doctor-support.ts';
 import { runProgram } from './program.ts';
 

@@ -1,11 +1,11 @@
 import { setMaxListeners } from 'node:events';
 import { expectNoLeaks, snapshotHandles, type Cluster, type HandleCounts } from '@switchmaster/testing';
 import { afterAll, beforeAll } from 'vitest';
-import type { ConnectionOptions } from '../src/connection-options.ts';
-import { openDeployment } from '../src/deployment.ts';
-import { runRules, type Diagnosis } from '../src/doctor/run-rules.ts';
-import type { Snapshot } from '../src/doctor/snapshot.ts';
-import { collectSnapshot } from '../src/doctor/collect.ts';
+import type { ConnectionOptions } from '../src/options/connection.ts';
+import { openDeployment } from '../src/servers/deployment.ts';
+import { runRules, type Diagnosis } from '../src/diagnosis/run-rules.ts';
+import type { Snapshot } from '../src/snapshot/snapshot.ts';
+import { collectSnapshot } from '../src/snapshot/collect.ts';
 
 /** Fails the file if its tests leak sockets, timers or processes. Call it before any other hook. */
 export function assertNoLeaks(): void {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runRules } from '../src/doctor/run-rules.ts';
+import { runRules } from '../src/diagnosis/run-rules.ts';
 import { ofRule } from './doctor-support.ts';
 import { config, healthySnapshot, nodes } from './healthy-snapshot.ts';
 

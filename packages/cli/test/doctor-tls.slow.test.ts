@@ -9,8 +9,8 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { runRules } from '../src/doctor/run-rules.ts';
-import type { Snapshot } from '../src/doctor/snapshot.ts';
+import { runRules } from '../src/diagnosis/run-rules.ts';
+import type { Snapshot } from '../src/snapshot/snapshot.ts';
 import { findings, assertNoLeaks, ofRule, optionsFor, takeSnapshot } from './doctor-support.ts';
 
 assertNoLeaks();

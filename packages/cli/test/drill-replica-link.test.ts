@@ -2,8 +2,8 @@ import { createServers } from '@switchmaster/core';
 import { startFakeNode } from '@switchmaster/testing';
 import { closedPort } from '@switchmaster/test-support/closed-port';
 import { describe, expect, test } from 'vitest';
-import { queryLink } from '../src/drill/replica-link.ts';
-import type { DrillTarget } from '../src/drill/target.ts';
+import { queryLink } from '../src/commands/drill/replica-link.ts';
+import type { DrillTarget } from '../src/commands/drill/target.ts';
 import { longTimeouts } from './doctor-support.ts';
 
 describe.each(['INFO', 'ROLE'])('according to %s', (command) => {

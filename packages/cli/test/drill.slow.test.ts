@@ -6,8 +6,8 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { loadOptional } from '../src/drill/clients/load.ts';
-import { DrillKeys } from '../src/drill/keys.ts';
+import { loadOptional } from '../src/commands/drill/clients/load.ts';
+import { DrillKeys } from '../src/commands/drill/keys.ts';
 import { cli, flagsOf, setInfoPeriod } from './switchover-support.ts';
 
 const before = snapshotHandles();

@@ -1,5 +1,5 @@
-import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/doctor/snapshot.ts';
-import type { Row } from '../src/replies.ts';
+import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/snapshot/snapshot.ts';
+import type { Row } from '../src/servers/replies.ts';
 
 const hosts = { master: '10.0.0.1', replicas: ['10.0.0.2', '10.0.0.3'] };
 

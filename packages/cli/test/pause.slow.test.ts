@@ -10,9 +10,9 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { GuardLog } from '../src/guard/log.ts';
-import { SettingsPoller } from '../src/guard/poller.ts';
-import { createOutput } from '../src/output.ts';
+import { GuardLog } from '../src/commands/guard/log.ts';
+import { SettingsPoller } from '../src/commands/guard/poller.ts';
+import { createOutput } from '../src/terminal/output.ts';
 import { aContext } from './program.ts';
 import { cli, flagsOf, sentinelField, setInfoPeriod } from './switchover-support.ts';
 

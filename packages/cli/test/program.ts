@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { Readable } from 'node:stream';
-import { initialState, type Context } from '../src/context.ts';
-import type { ExitCode } from '../src/exit-code.ts';
+import { initialState, type Context } from '../src/terminal/context.ts';
+import type { ExitCode } from '../src/terminal/exit-code.ts';
 import { run } from '../src/main.ts';
 
 /** The output of one run. */

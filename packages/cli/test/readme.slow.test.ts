@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Cluster, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { exitCodes } from '../src/exit-code.ts';
+import { exitCodes } from '../src/terminal/exit-code.ts';
 import { createProgram } from '../src/main.ts';
 import { assertNoLeaks } from './doctor-support.ts';
 import { aContext, runProgram } from './program.ts';

@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { headlineOf } from '../src/doctor/headline.ts';
-import { endOutage, recoveryFor, takeSnapshot } from '../src/repair/end-outage.ts';
+import { headlineOf } from '../src/diagnosis/headline.ts';
+import { endOutage, recoveryFor, takeSnapshot } from '../src/commands/repair/end-outage.ts';
 import { Operator } from './advice/operator.ts';
 import { assertNoLeaks, findings, ofRule, optionsFor } from './doctor-support.ts';
 import { runProgram } from './program.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { replicaLink } from '../src/doctor/rules/replica-link.ts';
-import type { NodeSnapshot, Snapshot } from '../src/doctor/snapshot.ts';
-import { requiringEvidence } from '../src/doctor/unchecked.ts';
-import { decide } from '../src/switchover/plan.ts';
-import { planJson } from '../src/switchover/report.ts';
+import { replicaLink } from '../src/diagnosis/rules/replica-link.ts';
+import type { NodeSnapshot, Snapshot } from '../src/snapshot/snapshot.ts';
+import { requiringEvidence } from '../src/diagnosis/unchecked.ts';
+import { decide } from '../src/commands/switchover/plan.ts';
+import { planJson } from '../src/commands/switchover/report.ts';
 import { config, healthySnapshot, info, nodes, row, settings } from './healthy-snapshot.ts';
 
 type Change = Partial<NodeSnapshot>;

@@ -1,8 +1,8 @@
 import { createServers } from '@switchmaster/core';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
-import { awaitBestTiming } from '../src/switchover/timing.ts';
+import { defaultLimits, SwitchoverContext } from '../src/commands/switchover/context.ts';
+import { awaitBestTiming } from '../src/commands/switchover/timing.ts';
 import { Operator } from './advice/operator.ts';
 import { assertNoLeaks, findings, longTimeoutFlag, longTimeouts, ofRule } from './doctor-support.ts';
 import { cli, flagsOf, pollOften, switchover } from './switchover-support.ts';

@@ -6,8 +6,8 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { headlineOf } from '../src/doctor/headline.ts';
-import type { Diagnosis } from '../src/doctor/run-rules.ts';
+import { headlineOf } from '../src/diagnosis/headline.ts';
+import type { Diagnosis } from '../src/diagnosis/run-rules.ts';
 import { Operator } from './advice/operator.ts';
 import { assertNoLeaks, findings, longTimeouts, optionsFor, takeSnapshot } from './doctor-support.ts';
 import { cli, flagsOf, pollOften } from './switchover-support.ts';

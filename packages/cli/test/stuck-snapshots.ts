@@ -1,4 +1,4 @@
-import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/doctor/snapshot.ts';
+import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/snapshot/snapshot.ts';
 import { aNode, aSentinel, healthySnapshot, masterRow, replicaRow, row } from './healthy-snapshot.ts';
 
 /* Sentinel 1 has promoted 10.0.0.2 in place of 10.0.0.1, and 10.0.0.2 has died before 10.0.0.3 followed it. */

@@ -1,8 +1,8 @@
 import { createServers } from '@switchmaster/core';
 import { startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
-import { catchUp } from '../src/switchover/pause.ts';
+import { defaultLimits, SwitchoverContext } from '../src/commands/switchover/context.ts';
+import { catchUp } from '../src/commands/switchover/pause.ts';
 
 test.each([
   ['its address', undefined],

@@ -1,9 +1,12 @@
 import { createServers } from '@switchmaster/core';
 import { type InstanceFields, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
-import { releaseQueuedReplicas, whileDetectingDownReplicas } from '../src/switchover/down-replicas.ts';
-import { PollTimeoutError } from '../src/switchover/poll.ts';
+import { defaultLimits, SwitchoverContext } from '../src/commands/switchover/context.ts';
+import {
+  releaseQueuedReplicas,
+  whileDetectingDownReplicas,
+} from '../src/commands/switchover/down-replicas.ts';
+import { PollTimeoutError } from '../src/servers/poll.ts';
 import { longTimeouts } from './doctor-support.ts';
 
 const silent = { flags: 'slave,reconf_sent', 'last-ok-ping-reply': '6000' };

@@ -1,14 +1,14 @@
 import { createServers, formatAddress } from '@switchmaster/core';
 import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
-import { demote } from '../src/switchover/demotion.ts';
-import { describeFullSync } from '../src/switchover/full-sync.ts';
-import { requestFailover } from '../src/switchover/leader.ts';
-import { restoreSettings } from '../src/switchover/overrides.ts';
-import { abortFailover, awaitPromotion, rollback } from '../src/switchover/promotion.ts';
-import { assertNoRestart } from '../src/switchover/restart.ts';
-import { assertHasEveryWrite } from '../src/switchover/unplanned-promotion.ts';
+import { defaultLimits, SwitchoverContext } from '../src/commands/switchover/context.ts';
+import { demote } from '../src/commands/switchover/demotion.ts';
+import { describeFullSync } from '../src/commands/switchover/full-sync.ts';
+import { requestFailover } from '../src/commands/switchover/leader.ts';
+import { restoreSettings } from '../src/commands/switchover/overrides.ts';
+import { abortFailover, awaitPromotion, rollback } from '../src/commands/switchover/promotion.ts';
+import { assertNoRestart } from '../src/commands/switchover/restart.ts';
+import { assertHasEveryWrite } from '../src/commands/switchover/unplanned-promotion.ts';
 import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
 
 assertNoLeaks();

@@ -1,9 +1,9 @@
 import { createServers } from '@switchmaster/core';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { describe, expect, test } from 'vitest';
-import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
-import { type Report, reportOf } from '../src/switchover/report.ts';
-import { runSwitchover } from '../src/switchover/run.ts';
+import { defaultLimits, SwitchoverContext } from '../src/commands/switchover/context.ts';
+import { type Report, reportOf } from '../src/commands/switchover/report.ts';
+import { runSwitchover } from '../src/commands/switchover/run.ts';
 import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
 import { Load, pollOften, stepsOf } from './switchover-support.ts';
 

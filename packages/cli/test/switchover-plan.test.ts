@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/doctor/snapshot.ts';
-import { effectiveMaxPause } from '../src/switchover/pause.ts';
-import { decide, type Plan, type SwitchoverOptions } from '../src/switchover/plan.ts';
+import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/snapshot/snapshot.ts';
+import { effectiveMaxPause } from '../src/commands/switchover/pause.ts';
+import { decide, type Plan, type SwitchoverOptions } from '../src/commands/switchover/plan.ts';
 import {
   aNode,
   aSentinel,

@@ -1,10 +1,10 @@
 import { createServers } from '@switchmaster/core';
 import { type FakeNode, startFakeNode } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import { defaultLimits, type Progress, SwitchoverContext } from '../src/switchover/context.ts';
-import { demote } from '../src/switchover/demotion.ts';
-import { catchUp, extendPause, pause } from '../src/switchover/pause.ts';
-import { findPossibleLoss } from '../src/switchover/possible-loss.ts';
+import { defaultLimits, type Progress, SwitchoverContext } from '../src/commands/switchover/context.ts';
+import { demote } from '../src/commands/switchover/demotion.ts';
+import { catchUp, extendPause, pause } from '../src/commands/switchover/pause.ts';
+import { findPossibleLoss } from '../src/commands/switchover/possible-loss.ts';
 import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
 
 assertNoLeaks();

@@ -3,8 +3,8 @@ import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import { type Cluster, type ClusterNode, Writer, type WriterStats } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { createSentinel } from 'redis';
-import type { Context } from '../src/context.ts';
-import type { ExitCode } from '../src/exit-code.ts';
+import type { Context } from '../src/terminal/context.ts';
+import type { ExitCode } from '../src/terminal/exit-code.ts';
 import { run } from '../src/main.ts';
 import { aContext } from './program.ts';
 

@@ -8,11 +8,11 @@ import {
   startFakeSentinel,
 } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import { awaitAnnouncement } from '../src/switchover/announcement.ts';
-import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
-import { requestFailover } from '../src/switchover/leader.ts';
-import { abortFailover, awaitPromotion, failOver, rollback } from '../src/switchover/promotion.ts';
-import { replaceLeader } from '../src/switchover/takeover.ts';
+import { awaitAnnouncement } from '../src/commands/switchover/announcement.ts';
+import { defaultLimits, SwitchoverContext } from '../src/commands/switchover/context.ts';
+import { requestFailover } from '../src/commands/switchover/leader.ts';
+import { abortFailover, awaitPromotion, failOver, rollback } from '../src/commands/switchover/promotion.ts';
+import { replaceLeader } from '../src/commands/switchover/takeover.ts';
 import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
 
 assertNoLeaks();

@@ -1,8 +1,8 @@
 import { createServers } from '@switchmaster/core';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { defaultLimits, SwitchoverContext } from '../src/switchover/context.ts';
-import { verify } from '../src/switchover/verification.ts';
+import { defaultLimits, SwitchoverContext } from '../src/commands/switchover/context.ts';
+import { verify } from '../src/commands/switchover/verification.ts';
 import { longTimeouts } from './doctor-support.ts';
 
 test('a running full synchronization passes the verification, but hides no other fault', async () => {

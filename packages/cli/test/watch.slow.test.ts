@@ -11,7 +11,7 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { render } from '../src/watch/render.ts';
+import { render } from '../src/commands/watch/render.ts';
 import { cli, type CliResult, flagsOf, setInfoPeriod } from './switchover-support.ts';
 
 const bin = await bundleProgram('packages/cli/src/bin.ts');

@@ -12,11 +12,11 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openDeployment } from '../../src/deployment.ts';
-import { type Diagnosis, runRules } from '../../src/doctor/run-rules.ts';
-import { headlineOf } from '../../src/doctor/headline.ts';
-import { type Snapshot, sortSnapshot } from '../../src/doctor/snapshot.ts';
-import { collectSnapshot } from '../../src/doctor/collect.ts';
+import { openDeployment } from '../../src/servers/deployment.ts';
+import { type Diagnosis, runRules } from '../../src/diagnosis/run-rules.ts';
+import { headlineOf } from '../../src/diagnosis/headline.ts';
+import { type Snapshot, sortSnapshot } from '../../src/snapshot/snapshot.ts';
+import { collectSnapshot } from '../../src/snapshot/collect.ts';
 import { assertNoLeaks, optionsFor } from '../doctor-support.ts';
 import { setInfoPeriod } from '../switchover-support.ts';
 import { faults, stopMoreServers } from './faults.ts';

@@ -15,8 +15,8 @@ import {
   until,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Diagnosis } from '../../src/doctor/run-rules.ts';
-import { deprioritize } from '../../src/switchover/temporary-settings.ts';
+import type { Diagnosis } from '../../src/diagnosis/run-rules.ts';
+import { deprioritize } from '../../src/temporary-settings/encoding.ts';
 import { Operator } from './operator.ts';
 import { findings, assertNoLeaks, ofRule, titles } from '../doctor-support.ts';
 import { failoverTimeoutMs, OtherHosts } from '../other-hosts.ts';

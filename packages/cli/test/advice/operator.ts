@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatAddress } from '@switchmaster/core';
 import { connectRedis } from '@switchmaster/testing';
-import { type Command, formatCommand } from '../../src/doctor/advice.ts';
-import type { Diagnosis } from '../../src/doctor/run-rules.ts';
+import { type Command, formatCommand } from '../../src/diagnosis/advice.ts';
+import type { Diagnosis } from '../../src/diagnosis/run-rules.ts';
 
 interface OperatorOptions {
   /** The password of the nodes. */

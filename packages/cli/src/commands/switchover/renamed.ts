@@ -1,0 +1,40 @@
+import { ReplyError, type Servers } from '@switchmaster/core';
+import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
+import type { Plan } from './plan.ts';
+
+/** Finds commands that a switchover needs but that `rename-command` has removed from a node. */
+export async function findRenamed(
+  servers: Servers,
+  { master, candidate, preferences }: Plan,
+): Promise<string[]> {
+  const needs = [
+    { address: master, commands: ['CLIENT', 'REPLICAOF', 'MULTI', 'EXEC'] },
+    { address: candidate, commands: ['REPLICAOF'] },
+    ...preferences.map(({ address }) => ({ address, commands: ['CONFIG'] })),
+  ];
+  const found = await Promise.all(
+    needs.map(async ({ address, commands }) => {
+      using connection = new ReconnectingConnection(servers, 'node', address);
+      const unknown = await unknownAt(connection, commands);
+      return unknown.map(
+        (command) =>
+          `${connection.label} does not accept ${command}: it is renamed or disabled by rename-command`,
+      );
+    }),
+  );
+  return found.flat();
+}
+
+async function unknownAt(
+  connection: ReconnectingConnection,
+  commands: readonly string[],
+): Promise<readonly string[]> {
+  try {
+    const known = await connection.request('COMMAND', 'INFO', ...commands);
+    return Array.isArray(known) ? commands.filter((_, i) => known[i] === null) : [];
+  } catch (error) {
+    // If `COMMAND` is not allowed, a missing command fails later and the switchover is rolled back.
+    if (error instanceof ReplyError) return [];
+    throw error;
+  }
+}

@@ -1,0 +1,33 @@
+import type { Advice } from './advice.ts';
+import type { Snapshot } from '../snapshot/snapshot.ts';
+
+/**
+ * - `problem`: something is broken now, or a failover would fail or lose data.
+ * - `warning`: it works now, but a failure would do more damage than necessary.
+ * - `note`: for information.
+ */
+export type Severity = 'problem' | 'warning' | 'note';
+
+export const severities: readonly Severity[] = ['problem', 'warning', 'note'];
+
+/** One thing that is wrong. Its strings are whole sentences without line breaks. */
+export interface Finding {
+  readonly severity: Severity;
+  /** What is wrong, with the values that show it. */
+  readonly what: string;
+  /** Why that matters. */
+  readonly why: string;
+  /** What to do about it. A string if there are no commands to run. */
+  readonly todo: Advice | string;
+  /** The affected servers, as `host:port`. */
+  readonly about: readonly string[];
+}
+
+/** Checks a snapshot for one kind of fault. Rules do no I/O. */
+export interface Rule {
+  /** In kebab case, as `--rule` and `--ignore` take it. */
+  readonly name: string;
+  /** What it detects, for `--help`. */
+  readonly summary: string;
+  check(snapshot: Snapshot): readonly Finding[];
+}

@@ -1,0 +1,28 @@
+import { formatAddress } from '@switchmaster/core';
+import type { Rule } from '../rule.ts';
+import { nameOf } from '../../snapshot/snapshot.ts';
+import { sentence } from '../../terminal/format.ts';
+
+export const certificateName: Rule = {
+  name: 'certificate-name',
+  summary: 'Certificates that fail verification or do not match the announced address.',
+  check: ({ nodes, sentinels }) =>
+    [...nodes, ...sentinels].flatMap((server) => {
+      const rejected = server.failure?.reason === 'certificate' && !/expired/.test(server.failure.message);
+      const problem = rejected ? server.failure?.message : server.certificate?.mismatch;
+      if (problem === undefined) return [];
+      return [
+        {
+          severity: rejected ? ('problem' as const) : ('warning' as const),
+          what: rejected
+            ? sentence(problem)
+            : sentence(`The certificate of ${nameOf(server)} does not match its address: ${problem}`),
+          why: rejected
+            ? 'Clients that verify certificates cannot connect to it, now or after a failover.'
+            : 'Only clients that set the TLS servername can connect.',
+          todo: 'Issue a certificate with the announced address in its subjectAltName, announce a name that the certificate has, or set the TLS options ca and servername in the clients.',
+          about: [formatAddress(server.address)],
+        },
+      ];
+    }),
+};

@@ -1,0 +1,21 @@
+import { formatAddress } from '@switchmaster/core';
+import type { Rule } from '../rule.ts';
+import { sentence } from '../../terminal/format.ts';
+
+export const ckquorum: Rule = {
+  name: 'ckquorum',
+  summary: 'Sentinels where SENTINEL CKQUORUM fails.',
+  check: ({ sentinels }) =>
+    sentinels.flatMap(({ address, quorumError }) => {
+      if (quorumError === undefined) return [];
+      return [
+        {
+          severity: 'problem' as const,
+          what: `SENTINEL CKQUORUM fails at ${formatAddress(address)}: ${sentence(quorumError)}`,
+          why: 'This sentinel cannot reach enough other sentinels to authorize a failover.',
+          todo: 'Start the missing sentinels, and check the network between them.',
+          about: [formatAddress(address)],
+        },
+      ];
+    }),
+};

@@ -1,0 +1,174 @@
+import { formatAddress } from '@switchmaster/core';
+import { parseFields, toNumber } from '../../servers/replies.ts';
+import { type Advice, runAt } from '../advice.ts';
+import { bytes, count, duration } from '../../terminal/format.ts';
+import { masterState } from '../../snapshot/master-state.ts';
+import { isMasterOutdated } from '../../snapshot/replication-history.ts';
+import { recoveryAdvice } from '../recovery/advice.ts';
+import { howToKeep, outdatedMasterAdvice } from '../recovery/outdated-master.ts';
+import { linkDownMs, replicasByRecency } from '../recovery/newest-data.ts';
+import type { Finding, Rule } from '../rule.ts';
+import {
+  masterOf,
+  type NodeSnapshot,
+  replicasOf,
+  type Snapshot,
+  usedMemory,
+} from '../../snapshot/snapshot.ts';
+
+const nearlyFull = 0.9;
+/** `INFO` rounds both the uptime and the time since a link went down to seconds. */
+const roundingMs = 2000;
+
+export const refusesWrites: Rule = {
+  name: 'refuses-writes',
+  summary:
+    'A master that rejects or blocks writes, or soon will: out of memory, disk errors, too few replicas, paused, busy or loading.',
+  check(snapshot) {
+    const master = masterOf(snapshot);
+    const unavailable = master ? checkAvailability(master, snapshot) : [];
+    const checks = [checkPause, checkMemory, checkDisk, checkReplicas];
+    const rejections = master?.role === 'master' ? checks.flatMap((check) => check(master, snapshot)) : [];
+    const failingReplicas = replicasOf(snapshot).filter(rejectsPingWithMisconf).map(replicaDiskError);
+    return [...(unavailable.length > 0 ? unavailable : rejections), ...failingReplicas];
+  },
+};
+
+function problem({ address }: NodeSnapshot, state: string, why: string, todo: Advice | string): Finding {
+  const about = [formatAddress(address)];
+  return { severity: 'problem', what: `Master ${formatAddress(address)} ${state}.`, why, todo, about };
+}
+
+function checkAvailability(master: NodeSnapshot, snapshot: Snapshot): Finding[] {
+  const state = masterState(snapshot);
+  const why = 'The master accepts no writes until this operation has finished.';
+  if (state === 'busy') return [problem(master, 'is busy running a script', why, killScript(master))];
+  if (state === 'loading')
+    return [problem(master, 'is loading its data from disk', why, whileLoading(master, snapshot))];
+  if (state !== 'full') return [];
+  return [
+    problem(
+      master,
+      'has reached maxclients',
+      'Existing connections still work, but new ones are rejected.',
+      'Find the application that leaks connections and stop it. Then raise maxclients or set timeout.',
+    ),
+  ];
+}
+
+function killScript(master: NodeSnapshot): Advice {
+  const kind = master.failure?.message.includes('FUNCTION KILL') ? 'FUNCTION' : 'SCRIPT';
+  return {
+    text: "Kill the script. If the reply is UNKILLABLE, the script has already written: wait for it, or fail over and lose the script's writes.",
+    commands: runAt([master], [kind, 'KILL']),
+    preconditions: [],
+  };
+}
+
+/**
+ * The snapshot has no position until it is loaded. Only a replica that was connected until the restart is certain to have
+ * all of its data.
+ */
+function whileLoading({ config, info }: NodeSnapshot, snapshot: Snapshot): Advice | string {
+  const [replica] = replicasByRecency(snapshot);
+  if (!replica || config.get('appendonly') === 'yes')
+    return `Wait about ${Math.max(1, toNumber(info.get('loading_eta_seconds')) ?? 0)} s.`;
+  const gapMs = linkDownMs(replica) - 1000 * (toNumber(info.get('uptime_in_seconds')) ?? 0);
+  const hadLink = linkDownMs(replica) >= 0;
+  if (hadLink && gapMs <= roundingMs) return recoveryAdvice(snapshot);
+  const state = hadLink ? `lost its link ${duration(gapMs)} before the master started` : 'has restarted too';
+  return `Back up both nodes now: copy the master's file, and run BGSAVE at ${formatAddress(replica.address)} and copy its file. That replica ${state}, so either may have the newer data. To keep the master's, wait. ${howToKeep(snapshot, replica)}`;
+}
+
+function checkPause(master: NodeSnapshot): Finding[] {
+  const why = 'Write commands block until the master resumes writes.';
+  if (master.info.get('master_failover_state') === 'waiting-for-sync') {
+    const text = 'Abort the FAILOVER, unless the replica is about to catch up.';
+    const todo = { text, commands: runAt([master], ['FAILOVER', 'ABORT']) };
+    return [problem(master, 'is running FAILOVER and waits for a replica to catch up', why, todo)];
+  }
+  if (!master.writesPaused) return [];
+  return [
+    problem(master, 'has paused writes (CLIENT PAUSE)', why, {
+      text: 'Wait if a switchover is running. If one was killed, run "switchmaster repair".',
+      question: 'Did another program pause writes and leave them paused?',
+      commands: runAt([master], ['CLIENT', 'UNPAUSE']),
+    }),
+  ];
+}
+
+function checkMemory(master: NodeSnapshot): Finding[] {
+  const { info } = master;
+  const limit = toNumber(info.get('maxmemory')) ?? 0;
+  const used = usedMemory(master);
+  if (limit === 0 || used < nearlyFull * limit || canEvict(master)) return [];
+  const finding = problem(
+    master,
+    `uses ${bytes(used)} of its maxmemory of ${bytes(limit)}, and cannot evict keys (maxmemory-policy ${info.get('maxmemory_policy')})`,
+    'Above the limit, it rejects every write that needs memory (OOM).',
+    'Raise the limit on every node with CONFIG SET maxmemory and CONFIG REWRITE, lower repl-backlog-size, or delete keys. If all data is a cache, set maxmemory-policy to allkeys-lru instead.',
+  );
+  return [{ ...finding, severity: used > limit ? 'problem' : 'warning' }];
+}
+
+/** The `volatile-*` policies evict only keys that have a TTL. */
+export function canEvict({ info }: NodeSnapshot): boolean {
+  const policy = info.get('maxmemory_policy') ?? '';
+  if (!policy.startsWith('volatile-')) return policy !== 'noeviction';
+  const databases = [...info].filter(([field]) => /^db\d+$/.test(field));
+  return databases.some(([, value]) => (toNumber(parseFields(value).get('expires')) ?? 0) > 0);
+}
+
+const diskHint = 'The server log shows the cause, usually a full disk or a read-only directory.';
+
+function checkDisk(master: NodeSnapshot): Finding[] {
+  const { info, config } = master;
+  const why =
+    'Until the disk error is fixed, the master rejects every write, and the sentinels treat it as down.';
+  if (info.get('aof_enabled') === '1' && info.get('aof_last_write_status') === 'err') {
+    const todo = `Fix the disk error. ${diskHint} The server retries every second.`;
+    return [problem(master, 'cannot write its append-only file (MISCONF)', why, todo)];
+  }
+  const stopsOnError = config.get('stop-writes-on-bgsave-error') === 'yes' && Boolean(config.get('save'));
+  const hasFailed = stopsOnError && info.get('rdb_last_bgsave_status') === 'err';
+  if (!hasFailed && !rejectsPingWithMisconf(master)) return [];
+  const todo = {
+    text: `Fix the disk error, then save a snapshot. ${diskHint}`,
+    commands: runAt([master], ['BGSAVE']),
+  };
+  return [problem(master, 'cannot save its RDB snapshot (MISCONF)', why, todo)];
+}
+
+function rejectsPingWithMisconf({ pingError }: NodeSnapshot): boolean {
+  return pingError === 'MISCONF';
+}
+
+function replicaDiskError({ address }: NodeSnapshot): Finding {
+  return {
+    severity: 'warning',
+    what: `Replica ${formatAddress(address)} cannot write to its disk (MISCONF).`,
+    why: 'It rejects PING, so the sentinels treat it as down and do not promote it.',
+    todo: `Fix the disk error, then run BGSAVE on the replica. ${diskHint}`,
+    about: [formatAddress(address)],
+  };
+}
+
+function checkReplicas(master: NodeSnapshot, snapshot: Snapshot): Finding[] {
+  // INFO has this field only while min-replicas-to-write is at least 1.
+  const inSync = toNumber(master.info.get('min_slaves_good_slaves'));
+  const minimum = toNumber(master.config.get('min-replicas-to-write')) ?? 1;
+  if (inSync === undefined || inSync >= minimum) return [];
+  return [
+    problem(
+      master,
+      `has ${count(inSync, 'replica')} in sync, but min-replicas-to-write requires ${minimum}`,
+      'It rejects every write (NOREPLICAS).',
+      isMasterOutdated(snapshot)
+        ? outdatedMasterAdvice(snapshot)
+        : {
+            text: 'Bring the replicas back, or lower the setting to accept writes at once. Other findings say what is wrong with the replicas.',
+            commands: runAt([master], ['CONFIG', 'SET', 'min-replicas-to-write', inSync]),
+          },
+    ),
+  ];
+}

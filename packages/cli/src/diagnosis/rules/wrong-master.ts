@@ -1,0 +1,76 @@
+import { formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
+import { replicate } from '../advice.ts';
+import { masterIsHealthy, sentinelsAgree } from '../preconditions.ts';
+import { deletionQuestion, hasUnrelatedData } from '../../snapshot/replication-history.ts';
+import type { Finding, Rule } from '../rule.ts';
+import {
+  isSameProcess,
+  masterOf,
+  type NodeSnapshot,
+  replicasOf,
+  type Snapshot,
+} from '../../snapshot/snapshot.ts';
+
+export const wrongMaster: Rule = {
+  name: 'wrong-master',
+  summary: 'Replicas that replicate a node other than the master.',
+  check(snapshot) {
+    const master = masterOf(snapshot);
+    if (!master) return [];
+    return [
+      ...replicasOf(snapshot).flatMap((node) => checkReplica(node, master, snapshot)),
+      ...snapshot.unmonitored.flatMap((node) => checkUnmonitored(node, master, snapshot)),
+    ];
+  },
+};
+
+function checkReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapshot): Finding[] {
+  const { address, replicates } = node;
+  if (!replicates || sameAddress(replicates, master.address)) return [];
+  const upstream = nodeAt(snapshot, replicates);
+  // A node may have several addresses.
+  if (upstream && isSameProcess(upstream, master)) return [];
+  const questions = [
+    !upstream && `Is ${formatAddress(replicates)} a different node, and not a second address of the master?`,
+    hasUnrelatedData(node, master) && deletionQuestion(node),
+  ];
+  return [
+    {
+      severity: 'warning',
+      what: `Replica ${formatAddress(address)} replicates ${formatAddress(replicates)} instead of the master ${formatAddress(master.address)}.`,
+      why: 'It receives new writes late, or not at all.',
+      todo: {
+        text: 'The sentinels reconfigure it within a minute. If they do not, do it by hand.',
+        question: questions.filter(Boolean).join(' ') || undefined,
+        commands: replicate([node], master),
+        preconditions: [masterIsHealthy, sentinelsAgree],
+      },
+      about: [formatAddress(address)],
+    },
+  ];
+}
+
+/** Sentinels discover only the direct replicas of the master. */
+function checkUnmonitored(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapshot): Finding[] {
+  const { address, replicates } = node;
+  const upstream = replicates && nodeAt(snapshot, replicates);
+  if (!upstream || upstream.role !== 'replica' || isSameProcess(upstream, master)) return [];
+  return [
+    {
+      severity: 'note',
+      what: `${formatAddress(address)} is a replica of the replica ${formatAddress(upstream.address)}.`,
+      why: 'The sentinels do not know it, so they never promote or reconfigure it.',
+      todo: {
+        text: 'Make it replicate the master, unless the chain is intended (for example, for a backup replica).',
+        question: hasUnrelatedData(node, master) ? deletionQuestion(node) : undefined,
+        commands: replicate([node], master),
+        preconditions: [masterIsHealthy, sentinelsAgree],
+      },
+      about: [formatAddress(address)],
+    },
+  ];
+}
+
+function nodeAt({ nodes, unmonitored: others }: Snapshot, address: NodeAddress): NodeSnapshot | undefined {
+  return [...nodes, ...others].find((node) => sameAddress(node.address, address));
+}

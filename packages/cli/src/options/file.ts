@@ -1,0 +1,112 @@
+import { readFile } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { parseSetting } from '@switchmaster/core/internal';
+import { parseJSON5 } from 'confbox/json5';
+import { parseYAML } from 'confbox/yaml';
+import { lilconfig } from 'lilconfig';
+import { asUsage, UsageError } from '../terminal/errors.ts';
+import { expectDecoded } from './text-file.ts';
+import { checkSettings } from './file-settings.ts';
+import type { Source } from './origin.ts';
+import type { Settings } from './settings.ts';
+import { directiveOf, isSentinelConf, settingsFromSentinelConf, splitArgs } from './sentinel-conf.ts';
+
+export const fileName = 'switchmaster.json';
+const extensions = ['.json', '.JSON', '.jsonc', '.json5', '.yaml', '.yml'];
+
+/**
+ * Reads the config file at `path`, which may be a `sentinel.conf`. Without a path, reads the nearest
+ * `switchmaster.json` or `switchmaster.yaml` in or above the working directory, if there is one. Returns a source per master.
+ *
+ * @param overrides The settings from flags and the environment.
+ */
+export async function settingsFromFile(path: string | undefined, overrides: Settings): Promise<Source[]> {
+  const file =
+    path === undefined ? await findFile() : asUsage(() => parseSetting.path(path, 'the config file'));
+  if (file === undefined) return [{ settings: {}, nameOf: (key) => `${fileName}: \`${key}\`` }];
+  const text = await withIncludes(await readConfig(file), file);
+  const isConf = isSentinelConf(text);
+  const masters = isConf
+    ? settingsFromSentinelConf(text, file, overrides)
+    : [asUsage(() => checkSettings(parse(text, file), file))];
+  expectDecoded(JSON.stringify(masters), file);
+  const nameOf: Source['nameOf'] = (key) => `${file}: \`${isConf ? directiveOf(key) : key}\``;
+  return masters.map((settings) => ({ settings, nameOf }));
+}
+
+async function findFile(): Promise<string | undefined> {
+  const found = await lilconfig('switchmaster', {
+    searchPlaces: extensions.map((extension) => `switchmaster${extension}`),
+    // Only the path is needed: lilconfig cannot read UTF-16.
+    loaders: Object.fromEntries(extensions.map((extension) => [extension, () => ({})])),
+  }).search();
+  return found?.filepath;
+}
+
+async function readConfig(file: string): Promise<string> {
+  try {
+    return parseSetting.decode(await readFile(file));
+  } catch (cause) {
+    throw new UsageError(`${file}: ${(cause as Error).message}`, { cause });
+  }
+}
+
+const maxIncludes = 16;
+
+/** Expands the `include` directives of a `sentinel.conf`. */
+async function withIncludes(text: string, file: string, depth = 0): Promise<string> {
+  if (depth > maxIncludes || /^\s*[{[/]/.test(text)) return text;
+  const lines = text.split(/\r\n?|\n/).map(async (line) => {
+    const [directive, path] = splitArgs(line);
+    if (directive !== 'include' || path === undefined) return line;
+    const included = resolve(dirname(file), path);
+    return await withIncludes(await readConfig(included), included, depth + 1);
+  });
+  return (await Promise.all(lines)).join('\n');
+}
+
+/** Parses YAML, or JSON that may have comments and trailing commas. */
+function parse(text: string, file: string): unknown {
+  const isJson = /^\s*(?:\{|\/[/*])/.test(text);
+  let position = '';
+  let value: unknown;
+  try {
+    value = isJson ? parseJSON5(text) : parseYAML(text);
+  } catch (error) {
+    // The parser's message may quote the file, which can contain a password.
+    const { lineNumber, mark } = error as { lineNumber?: number; mark?: { line: number } };
+    const line = lineNumber ?? (mark && mark.line + 1);
+    position = line === undefined ? '' : ` (line ${line})`;
+    if (!isJson) expectPlainSpaces(text, file);
+  }
+  if (isCircular(value))
+    throw new UsageError(
+      `${file}: a YAML alias refers to a value that contains it. Remove the circular alias`,
+    );
+  if (typeof value === 'object' && value !== null) return value;
+  const expected = `${isJson ? 'JSON' : 'JSON or YAML'}, or a sentinel.conf with "sentinel monitor"`;
+  throw new UsageError(
+    `${file}: expected ${expected}${text.trim() === '' ? ', got an empty file' : position}`,
+  );
+}
+
+function expectPlainSpaces(yaml: string, file: string): void {
+  const lines = yaml.split(/\r\n?|\n/);
+  const noBreak = lines.findIndex((line) => /^[^#]*\u00A0/.test(line));
+  if (noBreak !== -1)
+    throw new UsageError(`${file}: line ${noBreak + 1} has a no-break space. Replace it with a plain space`);
+  const tab = lines.findIndex((line) => /^ *\t\s*[^\s#]/.test(line));
+  if (tab !== -1)
+    throw new UsageError(`${file}: line ${tab + 1} is indented with a tab. YAML allows only spaces`);
+}
+
+/** `visiting` is true for the ancestors of `value`, and false for objects that were already checked. */
+function isCircular(value: unknown, visiting = new Map<object, boolean>()): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  const known = visiting.get(value);
+  if (known !== undefined) return known;
+  visiting.set(value, true);
+  const result = Object.values(value).some((child) => isCircular(child, visiting));
+  visiting.set(value, false);
+  return result;
+}

@@ -1,0 +1,31 @@
+import { sameAddress } from '@switchmaster/core';
+import { isOnline, isResponsive } from '../servers/replica-rows.ts';
+import { isRowOf, masterOf, type NodeSnapshot, type Snapshot } from './snapshot.ts';
+
+/*
+ * Which node a replica is attached to. Its `replicaof` may be any name of that node, and every replica in a chain has
+ * the master's replication ID. So neither decides alone.
+ */
+
+/** Whether the node has the master's replication ID, directly or through other replicas. */
+export function hasMasterReplicationId(snapshot: Snapshot, node: NodeSnapshot): boolean {
+  return node.info.get('master_replid') === masterOf(snapshot)?.info.get('master_replid');
+}
+
+/** Whether `upstream` lists the node as a connected replica. The sentinels may have resolved the name that it announces. */
+export function isListedBy(upstream: NodeSnapshot, { address, config }: NodeSnapshot): boolean {
+  const announced = { ...address, host: config.get('replica-announce-ip') || address.host };
+  return upstream.replicas.some(
+    (row) => (isRowOf(row, address) || isRowOf(row, announced)) && isOnline(row) && isResponsive(row),
+  );
+}
+
+/** Whether the node replicates another replica, and so loses its link when that one stops. */
+export function isChained(snapshot: Snapshot, node: NodeSnapshot): boolean {
+  const { replicates } = node;
+  const replicas = [...snapshot.nodes, ...snapshot.unmonitored].filter(({ role }) => role === 'replica');
+  if (replicates && replicas.some(({ address }) => sameAddress(address, replicates))) return true;
+  const master = masterOf(snapshot);
+  // The previous upstream node may not have noticed yet that the replica has left.
+  return !(master && isListedBy(master, node)) && replicas.some((one) => isListedBy(one, node));
+}
