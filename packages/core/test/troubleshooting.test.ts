@@ -98,6 +98,13 @@ const causes: Readonly<Record<string, (pattern: RegExp) => Promise<void>>> = {
 
 it('every message in the troubleshooting page has a test', () => expect(quotes).toEqual(Object.keys(causes)));
 
+it('the troubleshooting page lists exactly the codes of the process warnings', async () => {
+  const source = await readFile(new URL('../src/process-warning.ts', import.meta.url), 'utf8');
+  const codes = new Set(source.match(/(?<=')SWITCHMASTER_\w+/g));
+  expect(codes).toContain('SWITCHMASTER_WAITING');
+  expect(new Set(page.match(/(?<=^\| `)SWITCHMASTER_\w+/gm))).toEqual(codes);
+});
+
 it.each(Object.entries(causes))('a real error contains "%s"', async (quote, cause) => {
   expect.hasAssertions();
   await cause(new RegExp(quote.replaceAll('.', '\\.').replaceAll('…', '.+')));
