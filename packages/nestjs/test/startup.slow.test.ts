@@ -1,3 +1,4 @@
+import { LazyModuleLoader } from '@nestjs/core';
 import type { Resolver } from '@switchmaster/core';
 import { closedPort } from '@switchmaster/test-support/closed-port';
 import {
@@ -9,7 +10,7 @@ import {
   type Cluster,
 } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   getRedisToken,
   getResolverToken,
@@ -63,6 +64,49 @@ describe('with Redis available', () => {
     const redis = started.app.get<Redis>(getRedisToken());
     expect(redis.status).toBe('wait');
     expect(await redis.ping()).toBe('PONG');
+  });
+});
+
+describe('with client: false, the startupTimeoutMs of a forFeature() client', () => {
+  // Longer than the test timeout, so a second wait would fail the test.
+  const startupTimeoutMs = 600_000;
+  const overrides = { client: false, startup: 'require', startupTimeoutMs } as const;
+
+  function skipTimeout(): void {
+    const now = performance.now.bind(performance);
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + startupTimeoutMs);
+    onTestFinished(() => clock.mockRestore());
+  }
+
+  test('includes the wait for the master', async () => {
+    await using sentinel = await startFakeSentinel({ name: 'another' });
+    const feature = SwitchmasterModule.forFeature({ jobs: inert({ connect: () => new Promise(() => {}) }) });
+    const starting = start([root({ ...overrides, name: 'late', sentinels: [sentinel] }), feature]);
+    await eventually(() => sentinel.received.some(({ text }) => text.endsWith('late')));
+    const master = await cluster.master();
+    skipTimeout();
+    sentinel.monitor('late', { master });
+    sentinel.publish('+monitor', `master late ${master.host} ${master.port} quorum 1`);
+    await expect(starting).rejects.toThrow(/did not connect .* within 600000 ms/);
+  });
+
+  test('excludes the wait for the options', async () => {
+    const useFactory = async (): Promise<SwitchmasterModuleOptions> => {
+      await cluster.master();
+      skipTimeout();
+      return { name: cluster.name, sentinels: cluster.sentinels, ...overrides };
+    };
+    const feature = SwitchmasterModule.forFeature({ jobs: ioredis() });
+    await using started = await start([SwitchmasterModule.forRootAsync({ useFactory }), feature]);
+    expect(started.app.get<Redis>(getRedisToken({ client: 'jobs' })).status).toBe('ready');
+  });
+
+  test('starts again in a lazy module', async () => {
+    await using started = await start([root(overrides)]);
+    skipTimeout();
+    const feature = SwitchmasterModule.forFeature({ jobs: ioredis() });
+    const lazy = await started.app.get(LazyModuleLoader).load(() => feature);
+    expect(lazy.get<Redis>(getRedisToken({ client: 'jobs' })).status).toBe('ready');
   });
 });
 

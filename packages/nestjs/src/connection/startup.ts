@@ -6,17 +6,18 @@ import type { ManagedClient } from './managed-client.ts';
 /**
  * Resolves when the master is known and the client, if any, is ready.
  *
- * @throws SwitchmasterError With the cause, after `timeoutMs` or as soon as a password is rejected.
+ * @throws SwitchmasterError With the cause, `timeoutMs` after `startedAt`, or as soon as a password is rejected.
  */
 export async function untilReady(
   resolver: Resolver,
   client: ManagedClient | undefined,
   timeoutMs: number,
+  startedAt: number = performance.now(),
 ): Promise<void> {
-  const deadline = performance.now() + timeoutMs;
+  const remainingMs = (): number => Math.max(1, Math.ceil(timeoutMs - (performance.now() - startedAt)));
   // Wait for the resolver first, because its errors are more precise. At startup, the sentinels may not know the name
   // yet.
-  const signal = AbortSignal.timeout(timeoutMs);
+  const signal = AbortSignal.timeout(remainingMs());
   const master = await resolver.master({ signal, waitForName: true }).catch((error: unknown) => {
     // The timeout is not the cause, so leave it out of the message.
     throw (signal.aborted && diagnose(resolver)) || error;
@@ -27,7 +28,7 @@ export async function untilReady(
     const message = `The client did not connect to the master ${formatAddress(master)} within ${timeoutMs} ms${last}`;
     return new SwitchmasterError('TIMED_OUT', message);
   };
-  await withTimeout(client.connected, Math.max(1, deadline - performance.now()), timeoutError);
+  await withTimeout(client.connected, remainingMs(), timeoutError);
 }
 
 export function messageOf(error: unknown): string {

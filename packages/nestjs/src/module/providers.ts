@@ -14,6 +14,8 @@ import {
   type RedisReference,
 } from '../tokens.ts';
 
+const featureStartToken = 'switchmaster:feature-start';
+
 export function resolverProvider(connectionName: string | undefined): FactoryProvider {
   return {
     provide: getResolverToken(connectionName),
@@ -43,19 +45,36 @@ export function clientProvider(connectionName: string | undefined): FactoryProvi
   };
 }
 
+/**
+ * Provides the time at which the clients of one `forFeature()` began to wait for Redis. With `client: false`, they are
+ * created only after the resolver's provider has waited, and that wait counts toward their `startupTimeoutMs`.
+ */
+export function featureStartProvider(connectionName: string | undefined): FactoryProvider {
+  return {
+    provide: featureStartToken,
+    inject: [optional(getConnectionToken(connectionName))],
+    useFactory: (): number => performance.now(),
+  };
+}
+
 export function featureProvider(reference: RedisReference, driver: ClientDriver): FactoryProvider {
   const { connectionName = defaultConnectionName, client = '' } = reference;
-  const optional = (token: string): { token: string; optional: true } => ({ token, optional: true });
   return {
     provide: getRedisToken(reference),
     inject: [
       connectionsToken,
+      featureStartToken,
       optional(getConnectionToken(connectionName)),
       // The resolver's token is visible only if the connection is global. It is preferred to
       // `connection.resolver`, because a test may have overridden the provider.
       optional(getResolverToken(connectionName)),
     ],
-    useFactory: (connections: Connections, connection?: ClientSource, resolver?: Resolver): Promise<object> =>
+    useFactory: (
+      connections: Connections,
+      startedAt: number,
+      connection?: ClientSource,
+      resolver?: Resolver,
+    ): Promise<object> =>
       connections.closeOnFailure(() => {
         const where = `SwitchmasterModule.forFeature(), client ${validate.show(client)}`;
         withErrorContext(where, () => {
@@ -68,7 +87,11 @@ export function featureProvider(reference: RedisReference, driver: ClientDriver)
             'INVALID_OPTION',
             `${where}: ${unknownConnectionMessage(connectionName)}`,
           );
-        return connection.client(driver, resolver ?? connection.resolver, client);
+        return connection.client(driver, resolver ?? connection.resolver, client, startedAt);
       }),
   };
+}
+
+function optional(token: string): { token: string; optional: true } {
+  return { token, optional: true };
 }
