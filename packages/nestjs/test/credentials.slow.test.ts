@@ -1,5 +1,6 @@
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
+import type { RedisClientOptions, RedisClientType } from 'redis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { getRedisToken, SwitchmasterModule, type ClientDriver } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
@@ -32,6 +33,40 @@ test.each<[string, ClientDriver]>([
   const master = await cluster.master();
   await using replaced = await start([root], { override: (builder) => replaceRedis(builder, { master }) });
   expect(await replaced.app.get<Redis>(getRedisToken()).ping()).toBe('PONG');
+});
+
+test('the resolvers use a streaming credentialsProvider, share their connections and unsubscribe', async () => {
+  await setUser('streaming', '>token', '+@all');
+  let subscriptions = 0;
+  const credentialsProvider: RedisClientOptions['credentialsProvider'] = {
+    type: 'streaming-credentials-provider',
+    subscribe: async () => {
+      subscriptions++;
+      return [{ username: 'streaming', password: 'token' }, { dispose: () => void subscriptions-- }];
+    },
+    onReAuthenticationError() {},
+  };
+  const clients = {
+    single: nodeRedis({ credentialsProvider }),
+    pool: nodeRedisPool({ credentialsProvider }),
+  };
+  const { name, sentinels } = cluster;
+  await using started = await start(
+    Object.entries(clients).map(([connectionName, client]) =>
+      SwitchmasterModule.forRoot({ name, sentinels, connectionName, client, ...startup }),
+    ),
+  );
+  for (const connectionName of Object.keys(clients))
+    expect(await started.app.get<RedisClientType>(getRedisToken(connectionName)).aclWhoAmI()).toBe(
+      'streaming',
+    );
+  const master = await cluster.master();
+  // The two clients, and one monitoring connection.
+  await eventually(async () =>
+    expect(((await master.command('CLIENT', 'LIST')) as string).match(/user=streaming/g)).toHaveLength(3),
+  );
+  await started.app.close();
+  expect(subscriptions).toBe(0);
 });
 
 test('the resolver keeps the credentials of the URL if the client has its own user', async () => {

@@ -2,6 +2,8 @@
 export interface Closable {
   readonly status: string;
   readonly stream?: { destroy(): unknown };
+  readonly autoPipelineQueueSize?: number;
+  call(command: string, ...args: string[]): Promise<unknown>;
   once(event: 'connecting' | 'ready' | 'end', listener: () => void): unknown;
   quit(): Promise<unknown>;
   disconnect(): void;
@@ -12,6 +14,9 @@ export async function close(
   client: Closable,
   quit: () => Promise<unknown> = () => client.quit(),
 ): Promise<void> {
+  // QUIT would overtake the commands that wait for the next automatic pipeline, whereas PING joins them. In uppercase,
+  // it does so even if `autoPipeliningIgnoredCommands` has 'ping'.
+  if (client.status === 'ready' && client.autoPipelineQueueSize) await client.call('PING').catch(() => {});
   // Without a connection, `quit()` would wait in the offline queue.
   if (client.status === 'ready') await quit();
   else await disconnect(client);

@@ -1,0 +1,80 @@
+import { setImmediate as nextIteration } from 'node:timers/promises';
+import { startCluster, type Cluster } from '@switchmaster/testing';
+import { Redis as Valkey } from 'iovalkey';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { getRedisToken, SwitchmasterModule, type ClientDriver } from '../src/index.ts';
+import { ioredis } from '../src/ioredis/index.ts';
+import { nodeRedis, nodeRedisPool } from '../src/node-redis/index.ts';
+import { start, type Application } from './applications.ts';
+
+interface Client {
+  incr(key: string): Promise<number>;
+}
+
+/** Longer than the test timeout. */
+const neverMs = 600_000;
+const enableAutoPipelining = true;
+
+let cluster: Cluster;
+beforeAll(async () => {
+  cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
+});
+afterAll(() => cluster.stop());
+
+async function open(client: ClientDriver, shutdownTimeoutMs: number): Promise<[Application['app'], Client]> {
+  const { name, sentinels } = cluster;
+  const options = { name, sentinels, client, shutdownTimeoutMs, startupTimeoutMs: neverMs };
+  const { app } = await start([SwitchmasterModule.forRoot(options)]);
+  return [app, app.get<Client>(getRedisToken())];
+}
+
+/** Returns a function that ends the pause. */
+async function pauseWrites(): Promise<() => Promise<void>> {
+  const master = await cluster.master();
+  const resume = async (): Promise<void> => void (await master.command('CLIENT', 'UNPAUSE'));
+  await master.command('CLIENT', 'PAUSE', neverMs, 'WRITE');
+  onTestFinished(resume);
+  return resume;
+}
+
+/** Issues ten writes, in separate event-loop iterations. */
+async function issueWrites(client: Client): Promise<Promise<string>[]> {
+  const writes: Promise<string>[] = [];
+  while (writes.length < 10) {
+    writes.push(
+      client.incr('count').then(
+        () => 'stored',
+        () => 'rejected',
+      ),
+    );
+    await nextIteration();
+  }
+  return writes;
+}
+
+describe.each<[string, ClientDriver]>([
+  ['automatic pipelines of ioredis', ioredis({ enableAutoPipelining })],
+  ['automatic pipelines of iovalkey', ioredis({ client: Valkey, enableAutoPipelining })],
+  [
+    'automatic pipelines without PING',
+    ioredis({ enableAutoPipelining, autoPipeliningIgnoredCommands: ['ping'] }),
+  ],
+  ['a full queue of node-redis', nodeRedis({ commandsQueueMaxLength: 10 })],
+  ['a busy node-redis pool', nodeRedisPool({}, { maximum: 10 })],
+])('with %s, shutdown', (_, driver) => {
+  test('waits for the writes that were issued before it', async () => {
+    const [app, client] = await open(driver, neverMs);
+    const resume = await pauseWrites();
+    const writes = await issueWrites(client);
+    await Promise.all([app.close(), resume()]);
+    expect(await Promise.all(writes)).toEqual(Array(10).fill('stored'));
+  });
+
+  test('rejects them after shutdownTimeoutMs', async () => {
+    const [app, client] = await open(driver, 50);
+    await pauseWrites();
+    const writes = await issueWrites(client);
+    await app.close();
+    expect(await Promise.all(writes)).toEqual(Array(10).fill('rejected'));
+  });
+});
