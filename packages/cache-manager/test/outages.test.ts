@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
 import { createResolver } from '@switchmaster/core';
-import { eventually, until } from '@switchmaster/testing';
+import { until } from '@switchmaster/testing';
 import { createCache } from 'cache-manager';
 import { Keyv as Keyv6 } from 'keyv6';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -32,7 +32,7 @@ it('reports a crash once on each client, also where nobody listens', async () =>
   const outages = stores.map(outagesOf);
   await Promise.all(stores.map((store) => store.ready()));
   await master.whileDown(async () => {
-    await eventually(() => resolver.diagnose()?.message.includes('ECONNREFUSED'));
+    await until(() => resolver.diagnose()?.message.includes('ECONNREFUSED'));
     await until(() => stores.every(({ state }) => state !== 'closed'));
     for (let count = 0; count < 5; count++) await Promise.all(caches.map((cache) => cache.get('a')));
   });

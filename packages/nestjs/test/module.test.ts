@@ -81,8 +81,14 @@ describe('forRoot', () => {
     expect(await valkey.ping()).toBe('PONG');
   });
 
-  test('with isGlobal: false, only importing modules can inject the client', async () => {
-    const root = SwitchmasterModule.forRoot({ ...options({ client: inert() }), isGlobal: false });
+  test.each<[string, (given: SwitchmasterOptions) => DynamicModule]>([
+    ['forRoot', (given) => SwitchmasterModule.forRoot({ ...given, isGlobal: false })],
+    [
+      'forRootAsync',
+      (given) => SwitchmasterModule.forRootAsync({ useFactory: () => given, isGlobal: false }),
+    ],
+  ])('with isGlobal: false in %s(), only importing modules can inject the client', async (_, register) => {
+    const root = register(options({ client: inert() }));
     await expect(start([usersModule, moduleOf({ imports: [root] })])).rejects.toThrow(
       /can't resolve dependencies of the Users .*switchmaster:redis:default/,
     );
