@@ -9,7 +9,7 @@ import {
 /** The function that the user called. */
 export type Caller = 'createStore' | 'createLegacyStore' | 'new SwitchmasterStore';
 
-const optionNames: readonly string[] = [
+export const optionNames: readonly string[] = [
   'resolver',
   'client',
   'namespace',

@@ -27,3 +27,10 @@ function untag(_: string, value: unknown): unknown {
 export function writeEntry(value: unknown, expires: number | undefined): string | undefined {
   return keyv.serialize?.({ value, expires }) as string | undefined;
 }
+
+/** An entry's expiry as a Unix time in milliseconds, or `Infinity`. `undefined` means that a custom format hides it. */
+export function visibleExpiry(text: string): number | undefined {
+  const [, expires] = /"expires":([\d.]+)\}$/.exec(text.slice(-40)) ?? [];
+  if (expires !== undefined) return Number(expires);
+  return text.startsWith('{"value":') || text === '{}' ? Infinity : undefined;
+}
