@@ -30,6 +30,13 @@ const seen = (address: NodeAddress, fields: Partial<ReportedReplica> = {}): Repo
   ...fields,
 });
 
+/** All objects that are reachable from `value`, including itself. */
+function objectsIn(value: unknown): object[] {
+  if (typeof value !== 'object' || value === null) return [];
+  const members: unknown[] = value instanceof Map ? [...value.values()] : Object.values(value);
+  return [value, ...members.flatMap(objectsIn)];
+}
+
 function sentinel(name: string, report?: Partial<Report & { askedAt: number }>): [string, SentinelView] {
   const address = { host: name, port: 26379 };
   return [
@@ -137,12 +144,13 @@ describe('a snapshot', () => {
       ...known,
       failover,
       sentinels: new Map([sentinel('s1', { replicas: [seen(B)] })]),
+      unfit: [C],
     });
-    const shown = snapshot('mymaster', topology);
-    const parts = [shown, shown.master, shown.candidate, shown.replicas, shown.sentinels];
-    for (const part of [...parts, ...shown.replicas, ...shown.sentinels, shown.sentinels[0]?.master]) {
-      expect(Object.isFrozen(part)).toBe(true);
-    }
+    const shown = objectsIn(snapshot('mymaster', topology));
+    const internal = new Set(objectsIn(topology));
+    expect(shown).toContainEqual([C]);
+    expect(shown.filter((part) => !Object.isFrozen(part))).toEqual([]);
+    expect(shown.filter((part) => internal.has(part))).toEqual([]);
   });
 
   it.each<[string, [string, SentinelView][], NodeAddress[]]>([
