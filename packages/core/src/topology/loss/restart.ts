@@ -1,7 +1,7 @@
 import { addressKey, type NodeAddress } from '../../address.ts';
-import { maxPolledReplicas } from '../master/discovery.ts';
+import { replicasToPoll } from '../master/discovery.ts';
 import type { NodeRole } from '../replies/node-role.ts';
-import { isReportedDown, replicasOf } from '../replicas/replicas.ts';
+import { isReportedDown } from '../replicas/replicas.ts';
 import type { ReplicationPosition, Replication } from '../replies/replication.ts';
 import { isMaster } from '../state/selectors.ts';
 import type { Change, Restart, RoleReport, Topology } from '../state/topology.ts';
@@ -49,9 +49,7 @@ export function restartReportDueAt({ restart }: Topology): number {
 export function replicasToCompare(topology: Topology): NodeAddress[] {
   const master = topology.restart && topology.roles.get(addressKey(topology.restart.address));
   if (master?.kind !== 'master' || master.before === undefined) return [];
-  return replicasOf(topology)
-    .filter((replica) => !isReportedDown(topology, replica))
-    .slice(0, maxPolledReplicas);
+  return replicasToPoll(topology).filter((replica) => !isReportedDown(topology, replica));
 }
 
 /** `undefined` while a position is missing. */
