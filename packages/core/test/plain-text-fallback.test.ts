@@ -90,7 +90,7 @@ it('a rediss+sentinel URL uses TLS for the nodes, with the CA of the sentinels',
   expect(setup.wire).not.toContain(password);
 });
 
-it('so does the URL of a shared sentinel set', async () => {
+it('the rediss+sentinel URL of a shared sentinel set uses TLS for the nodes', async () => {
   vi.spyOn(process, 'emitWarning').mockReturnValue();
   await using setup = await start('tls', { password }, 'set');
   expect(await usesTls(setup)).toBe(true);

@@ -51,7 +51,7 @@ test('`requestTimeout` does not count the time that a command is held', async ()
   expect(await written).toBe('OK');
 });
 
-test('nor the time that a message waits for its subscribers', async () => {
+test('`requestTimeout` does not count the time that a message waits for its subscribers', async () => {
   const { client, resolver, replica, sentinel } = await startHold({ requestTimeout: 150 });
   let movedAt = Infinity;
   resolver.on('switch', ({ at }) => (movedAt = at));
@@ -65,7 +65,7 @@ test('nor the time that a message waits for its subscribers', async () => {
   expect(performance.timeOrigin + performance.now()).toBeGreaterThanOrEqual(movedAt + 250);
 });
 
-test('nor the time from the first event of a failover until the hold', async () => {
+test('`requestTimeout` does not count the time from the first event of a failover until the hold', async () => {
   const { client, master, sentinel, abort } = await startHold({ requestTimeout: 400 });
   abort();
   await client.ping();

@@ -31,7 +31,7 @@ test.each([
   expect(pipeline.main.shortPath.runs.length > 0).toBe(isShort);
 });
 
-test('a transaction whose WATCH was lost does not take it', () => {
+test('a transaction whose WATCH was lost does not take the short path', () => {
   const pipeline = new Pipeline();
   pipeline.send(['WATCH a']);
   pipeline.receive(resp('+OK'));
@@ -39,7 +39,7 @@ test('a transaction whose WATCH was lost does not take it', () => {
   expect(pipeline.send(['MULTI', 'EXEC'])).toEqual(['MULTI', 'GET', 'EXEC']);
 });
 
-test('nor does a script that the new master lacks', () => {
+test('a script that the new master lacks does not take the short path', () => {
   const pipeline = new Pipeline();
   pipeline.send(['EVAL return 0']);
   pipeline.receive(resp(':1'));

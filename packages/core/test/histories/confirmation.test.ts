@@ -55,9 +55,9 @@ const promotion = [
 test.each<[string, ObservationAt[], number]>([
   ['the slower replica decides', [reached(B, 1100), reached(C, 1025)], 102],
   ['a replica that has not replied proves nothing', [reached(B, 1100)], -Infinity],
-  ['nor does an unreachable one', [reached(B, 1100), isDown(C)], -Infinity],
+  ['an unreachable replica proves nothing', [reached(B, 1100), isDown(C)], -Infinity],
   [
-    'nor is anything proven while a replica is not announced',
+    'nothing is proven while a replica is not announced',
     [reached(B, 1100), reached(C, 1100), lists(A, B, C, { host: '10.0.0.4', port: 6379 })],
     -Infinity,
   ],

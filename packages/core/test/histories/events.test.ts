@@ -149,7 +149,7 @@ describe('the phases of a failover', () => {
       50,
     ],
     [
-      'that sentinel reaches it again',
+      'a sentinel that could not reach the master reaches it again',
       [
         [50, down],
         [800, reports('s1', A)],

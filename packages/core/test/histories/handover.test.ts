@@ -86,9 +86,9 @@ cases('after a handover that the sentinels have not announced, traffic', [
 
 test.each<[string, boolean, ObservationAt[], Partial<Settings>]>([
   ['the sentinels name the former master', true, [], {}],
-  ['they have announced the new master', false, allReport(B, 2), {}],
-  ['they monitor the new master', false, allReport(B, 0), {}],
-  ['they have lost their state', false, allReport(A, 0), {}],
+  ['the sentinels have announced the new master', false, allReport(B, 2), {}],
+  ['the sentinels monitor the new master', false, allReport(B, 0), {}],
+  ['the sentinels have lost their state', false, allReport(A, 0), {}],
   ['`hold` is `false`', false, [], { holdTimeoutMs: undefined }],
 ])('if %s, a replica confirms each write: %s', (_, expected, observations, settings) => {
   const { end } = runHistory([...handedOver, [200, ...observations]], settings);

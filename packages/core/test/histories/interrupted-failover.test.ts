@@ -148,27 +148,27 @@ cases('an unannounced promotion holds traffic', [
     actions: [...held, '36000 release confirmed', '40000 hold failover'],
   },
   {
-    title: 'for no longer if the leader alone reports that candidate',
+    title: 'for only 30 s if the leader alone reports an unreachable candidate',
     history: [...unannounced, [5900, seenByLeader], ...deadCandidate],
     actions: [...held, '36000 release confirmed'],
   },
   {
-    title: 'for no longer after an early move',
+    title: 'for only 30 s if the candidate becomes unreachable after an early move',
     history: [...promoted, [1700, reports('s2', A)], ...deadCandidate],
     actions: [...promotedChanges, '1600 hold leader-lost', '36000 move B→A undone'],
   },
   {
-    title: 'for no longer after an early move to a candidate that the leader alone reports',
+    title: 'for only 30 s after an early move to an unreachable candidate that the leader alone reports',
     history: [...promoted, [1000, seenByLeader], [1700, reports('s2', A)], ...deadCandidate],
     actions: [...promotedChanges, '1600 hold leader-lost', '36000 move B→A undone'],
   },
   {
-    title: 'for as long if the sentinels are unreachable too',
+    title: 'for 30 s if the candidate and the sentinels are unreachable',
     history: [...unannounced, [5900, ...threeSentinels.map((one) => lost(one))], ...deadCandidate],
     actions: [...held, '6900 minority', '36000 release confirmed'],
   },
   {
-    title: 'for longer if a majority reports that candidate',
+    title: 'for more than 30 s if a majority reports an unreachable candidate',
     history: [...unannounced, [5900, seenByLeader, reports('s2', B, 2)], ...deadCandidate],
     actions: held,
   },
@@ -242,7 +242,7 @@ test.each<[string, History]>([
   );
 });
 
-test('that report names the candidate even if another cause has precedence', () => {
+test('the report of a failed candidate names it even if another cause has precedence', () => {
   const { end } = runHistory([...unannounced, [6000, isDown(B)]]);
   expect(end.hold?.kind).toBe('failover');
   expect(diagnose('mymaster', end).message).toContain('10.0.0.2:6379 is unreachable');

@@ -48,12 +48,30 @@ test.each<
   [title: string, history: History, acknowledgedThrough: number, lossless: boolean, checked: boolean]
 >([
   ['the new master has the offset at the hold', [...held, ...promotedAt(500)], 99, true, true],
-  ['it lacks one byte', [...held, ...promotedAt(499)], 99, false, false],
-  ['it has the offset after a late acknowledgement', [...held, ...promotedAt(520)], 102, true, true],
-  ['it has only the offset before that', [...held, ...promotedAt(519)], 102, false, false],
-  ['it lags, but has the last checked write', [...held, ...promotedAt(400)], 40, false, true],
   [
-    'only hello messages followed its offset',
+    'the new master lacks one byte of the offset at the hold',
+    [...held, ...promotedAt(499)],
+    99,
+    false,
+    false,
+  ],
+  [
+    'the new master has the offset after a late acknowledgement',
+    [...held, ...promotedAt(520)],
+    102,
+    true,
+    true,
+  ],
+  [
+    'the new master has only the offset before a late acknowledgement',
+    [...held, ...promotedAt(519)],
+    102,
+    false,
+    false,
+  ],
+  ['the new master lags, but has the last checked write', [...held, ...promotedAt(400)], 40, false, true],
+  [
+    "only hello messages followed the new master's offset",
     [
       ...selected,
       [101, reportsHistory(A, 'a', 500, { changes: 7 })],
@@ -64,7 +82,7 @@ test.each<
     true,
     true,
   ],
-  ['it has another replication ID', [...held, ...promotedAt(900, 'other')], 99, false, false],
+  ['the new master has another replication ID', [...held, ...promotedAt(900, 'other')], 99, false, false],
   ['the master did not reply during the hold', [...selected, ...promotedAt(900)], 99, false, false],
   [
     'the master has restarted during the hold',
@@ -81,21 +99,21 @@ test.each<
     true,
   ],
   [
-    'ROLE showed that it lagged',
+    'ROLE showed that the candidate lagged',
     [...heldWithoutInfo, ...promotion(isReplicaOf(B, A, 499), isMaster(B, 2000))],
     99,
     false,
     false,
   ],
   [
-    'ROLE showed that it had no link',
+    'ROLE showed that the candidate had no link',
     [...heldWithoutInfo, ...promotion(isReplicaOf(B, C, 900, false), isMaster(B, 2000))],
     99,
     false,
     false,
   ],
   ['the master has handed over all of its writes', handedOver(600), 159, true, true],
-  ['it was demoted with one more byte', handedOver(601), 159, false, false],
+  ['the master was demoted with one byte more than it handed over', handedOver(601), 159, false, false],
   ['the user may not read offsets', [...selected, ...promotion(withoutOffset)], 99, true, true],
 ])('%s', (_, history, acknowledgedThrough, lossless, checked) => {
   const { lastMove } = runHistory(history);

@@ -127,12 +127,12 @@ cases('a master that returns from an outage', [
     actions: [start],
   },
   {
-    title: 'is not held in that case for one sentinel that is cut off',
+    title: 'is not held for one sentinel that is cut off together with this client',
     history: [...outage, [110, disconnected], [3000, runs('first')]],
     actions: [start],
   },
   {
-    title: 'is held for that sentinel if its quorum is 1',
+    title: 'is held for one sentinel that is cut off, if its quorum is 1',
     history: [
       ...outage,
       [110, reports('s3', A, 1, { isMasterUnresponsive: true, quorum: 1 })],
@@ -167,7 +167,7 @@ cases('a master that returns from an outage', [
     actions: [start, '100 hold failover', '200 move A→B announcement'],
   },
   {
-    title: 'is not held for such a poll after an early move',
+    title: 'is not held for a poll that its promotion interrupted, after an early move',
     history: [
       ...settled,
       [100, stage('s1', 'selected', B)],
@@ -177,7 +177,7 @@ cases('a master that returns from an outage', [
     actions: [start, '100 hold failover', '155 move A→B promotion'],
   },
   {
-    title: 'is not held for such a poll after a manual switch',
+    title: 'is not held for a poll that its promotion interrupted, after a manual switch',
     history: [...settled, [100, isReplicaOf(A, B), isDown(B)], [105, isMaster(B)]],
     actions: [start, '100 hold demoted', '105 move A→B demotion'],
   },

@@ -78,7 +78,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with MASTER_UNREACHABLE`,
   ],
   [
-    'nor does a reader',
+    'a reader that loses its connection in a hold waits for no promotion',
     { role: 'replica' },
     `
     open a
@@ -260,7 +260,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: -IN_DOUBT The connection was lost, so GET has no reply. It was not resent, because a later write may have run.|-IN_DOUBT The connection was lost, so whether INCR took effect is unknown. Check before you retry it.`,
   ],
   [
-    'or that the master changed',
+    'IN_DOUBT says that the master changed',
     {},
     `
     open A
@@ -280,7 +280,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'or that a durable write was not confirmed',
+    'IN_DOUBT says that a durable write was not confirmed',
     { reconnect: true, durable: { replicas: 1, timeoutMs: 9 } },
     `
     open A
@@ -315,7 +315,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: SET a 1`,
   ],
   [
-    'and for a replica of the new master, but at most for five seconds',
+    'the last commands wait for a replica of the new master, but at most for five seconds',
     {},
     `
     open A

@@ -43,7 +43,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: $1|1`,
   ],
   [
-    'so does the reply to a write that was sent before the event',
+    'the reply to a write that was sent before the first event also waits for the replicas',
     {},
     `${connected}
     client: INCR a
@@ -69,7 +69,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'one that it lacks is resent',
+    'an unconfirmed write that the new master lacks is resent',
     {},
     `${waiting}
     ${moved}
@@ -79,7 +79,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR a`,
   ],
   [
-    'the offset before that one proves that the new master has an earlier write',
+    'the offset before a later write proves that the new master has an earlier one',
     {},
     `${connected}
     client: INCR a
@@ -97,7 +97,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR b`,
   ],
   [
-    'so does the offset before the first WAIT, although that WAIT advances it',
+    'the offset before the first WAIT proves that the new master has a write, although that WAIT advances it',
     {},
     `${connected}
     client: INCR a
@@ -114,7 +114,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'without proof, it is in doubt',
+    'an unconfirmed write is in doubt if the new master does not reveal its offset',
     {},
     `${waiting}
     ${moved}
@@ -179,7 +179,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR a`,
   ],
   [
-    'nor does it if the stall begins before the reply has passed the reply check',
+    'a timeout does not release a reply if a stall begins before the reply has passed the reply check',
     {},
     `${connected}
     begin 2
@@ -197,7 +197,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR a`,
   ],
   [
-    'nor if it begins just after the first event, and outlasts the whole confirmation',
+    'a timeout does not release a reply if a stall begins just after the first event, and outlasts the confirmation',
     {},
     `${connected}
     stalled
@@ -216,7 +216,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INFO, INCR a, INFO`,
   ],
   [
-    'it releases the reply after the next poll, also if the resolver has discarded the failover',
+    'a timeout during a stall releases the reply after the next poll, also if the resolver has discarded the failover',
     {},
     `${waiting}
     abort
@@ -236,7 +236,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: :2`,
   ],
   [
-    'and without the one for INFO',
+    'without the permission for INFO, the reply check alone decides',
     {},
     `${connected}
     begin
@@ -277,7 +277,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: *2|$1|b|$1|x`,
   ]),
   [
-    'if both are denied, the reply waits for the offsets at the move',
+    'if SPUBLISH and PUBLISH are denied, the reply to a command that had blocked waits for the offsets at the move',
     {},
     `${popped}
     A: info(20)|-NOPERM no|:1
@@ -289,7 +289,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: *2|$1|b|$1|x`,
   ],
   [
-    'nor does an open transaction follow an unconfirmed write',
+    'an open transaction is not sent behind an unconfirmed write',
     {},
     `${connected}
     begin
@@ -307,7 +307,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: :1`,
   ],
   [
-    'nor is one on a half-closed connection',
+    'the reply to a write on a half-closed connection is not held back',
     {},
     `${connected}
     client: BLPOP b 0, INCR a
@@ -332,7 +332,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'unless that write changed nothing, because WAIT then proves nothing',
+    'a strict stream closes after a lossy failover if its last write changed nothing, because WAIT then proves nothing',
     { inFlight: 'close' },
     `${waiting.replaceAll('info(10)', 'info(20)')}
     A: :2

@@ -12,7 +12,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with refused, 1 of 1 unsent`,
   ],
   [
-    'with `reconnect`, it rejects the queued commands and is retried',
+    'with `reconnect`, a failed dial rejects the queued commands and is retried',
     { reconnect: true },
     `
     client: GET a
@@ -243,7 +243,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'so is a transaction that a demoted server refuses',
+    'the replay of a transaction that a demoted server refuses is repeated',
     {},
     `
     open A
@@ -266,7 +266,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to C: MULTI`,
   ],
   [
-    'another error aborts the transaction',
+    'the replay of a transaction is not repeated after NOREPLICAS, if the master is not known to lack replicas',
     {},
     `
     open A
@@ -416,7 +416,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: GET a`,
   ],
   [
-    'without that proof, the client gets a connection that never had the password',
+    "without NOAUTH after RESET, the client gets a connection that never had the resolver's password",
     { shareCredentials: false, hasPassword: true },
     `
     client: GET a

@@ -41,7 +41,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A2: INCR a`,
   ],
   [
-    'it counts as possibly run while there is no server',
+    'after an undone promotion, a late write counts as possibly run while there is no server',
     {},
     `
     ${undonePromotion}
@@ -49,7 +49,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with refused, 0 of 1 unsent`,
   ],
   [
-    'and while its resend is held',
+    'after an undone promotion, a late write counts as possibly run while its resend is held',
     { inFlight: 'resend' },
     `
     ${undonePromotion}
@@ -62,7 +62,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed, 0 of 1 unsent`,
   ],
   [
-    'a strict stream closes instead',
+    'after an undone promotion, a strict stream closes rather than resend a late write',
     { inFlight: 'close' },
     `
     ${undonePromotion}
@@ -159,7 +159,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A2: INCR a`,
   ],
   [
-    'and so is a transaction without WATCH',
+    'after an undone promotion, a late transaction without WATCH is resent if the client accepts that',
     { inFlight: 'resend' },
     `
     open A
@@ -316,7 +316,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed, 1 of 1 unsent`,
   ],
   [
-    'but resends another read with that argument',
+    'a strict stream resends XRANGE with +',
     { inFlight: 'close' },
     `
     open A
@@ -380,7 +380,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       close A`,
   ],
   [
-    'but not for the query that follows the move',
+    'a master that is down gets no time to answer the query that follows the move',
     {},
     `
     open A

@@ -49,7 +49,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A4: GET b`,
   ],
   [
-    'the stream closes if that command changes the session',
+    'the stream closes if a command that changes the session keeps ending its connection',
     { reconnect: true },
     `${start}
     client: SELECT 1
@@ -116,7 +116,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: -IN_DOUBT|-IN_DOUBT|-TIMED_OUT`,
   ],
   [
-    'nor that it has run',
+    'a timeout does not hide that a transaction has run',
     { masterTimeoutMs: 50 },
     `${start}
     client: PING, MULTI, INCR a, EXEC
@@ -137,7 +137,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'nor one whose writes were replicated in time',
+    'a lossy failover does not close a strict stream whose writes were replicated in time',
     { inFlight: 'close' },
     `${afterWrite}
     failover lossy 9
@@ -145,7 +145,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'but one with a later write',
+    'a lossy failover closes a strict stream with a write that was not replicated in time',
     { inFlight: 'close' },
     `${afterWrite}
     failover lossy 10
@@ -153,7 +153,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed`,
   ],
   [
-    'and one whose write an earlier failover may have lost',
+    'a strict stream closes if the earlier of two failovers may have lost its write',
     { inFlight: 'close' },
     `${afterWrite}
     failover lossy

@@ -186,7 +186,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR a`,
   ],
   [
-    'but it is in doubt if the client reaches another master',
+    'a write that ran too late is in doubt if the client reaches another master than the promoted one',
     {},
     `${lateWrite}
     pass 10000

@@ -24,8 +24,8 @@ const sentAfter = (ms: number, line = 'PUBLISH a 1'): string => `${moved}
 
 test.each<Row>([
   ['PUBLISH waits for 250 ms', {}, sentAfter(250)],
-  ['so does SPUBLISH', {}, sentAfter(250, 'SPUBLISH a 1')],
-  ['the wait is not one for a master', { masterTimeoutMs: 50 }, sentAfter(250)],
+  ['SPUBLISH waits for 250 ms', {}, sentAfter(250, 'SPUBLISH a 1')],
+  ['`masterTimeoutMs` does not apply to the wait of a message', { masterTimeoutMs: 50 }, sentAfter(250)],
   ['a long or absent timeout changes nothing', { clientTimeoutsMs: [700, 0, undefined] }, sentAfter(250)],
   [
     'the failover and the wait take half of a short timeout',
@@ -33,7 +33,7 @@ test.each<Row>([
     sentAfter(100),
   ],
   [
-    'there is no wait if the failover has taken that much',
+    "a message does not wait if the failover has taken half of the client's timeout",
     { clientTimeoutsMs: [200] },
     `${moved}
     client: PUBLISH a 1

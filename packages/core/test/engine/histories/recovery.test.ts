@@ -50,7 +50,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A2: GET a`,
   ],
   [
-    'or resent, if the client accepts that',
+    'a write that is in flight when the connection is lost is resent if the client accepts that',
     { reconnect: true, inFlight: 'resend' },
     `
     open A
@@ -67,7 +67,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A2: INCR a, GET a`,
   ],
   [
-    'unless `isResendable` excludes it',
+    'a write in flight that `isResendable` excludes is in doubt',
     { reconnect: true, inFlight: 'resend', isResendable: (name) => name !== 'exec' },
     `
     open A
@@ -101,7 +101,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'and for a promotion that is expected',
+    'a closed socket waits for a promotion that is expected',
     {},
     `
     open A
@@ -116,7 +116,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'but not for another hold',
+    'a closed socket does not wait for a hold in which no promotion is expected',
     {},
     `
     open A
@@ -141,7 +141,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'a reader that is disconnected at another time closes',
+    'a reader that is disconnected outside a failover closes',
     { role: 'replica' },
     `
     open a
@@ -204,7 +204,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'otherwise the write is in doubt',
+    'a write with a late reply is in doubt unless offsets show that the new master has it',
     {},
     `
     open A
@@ -226,7 +226,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'also if the new master does not answer',
+    'a write with a late reply is in doubt if the new master does not answer',
     {},
     `
     open A
@@ -265,7 +265,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR a`,
   ],
   [
-    'but not after the promotion was undone',
+    'a write that ran too late is in doubt after the promotion was undone',
     {},
     `
     open A
@@ -318,7 +318,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR a`,
   ],
   [
-    'a reply after the half-close shows that it was only delayed',
+    'a reply after the half-close shows that the server was only slow, so the writes are in doubt',
     {},
     `
     open A
@@ -340,7 +340,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'a reset proves nothing',
+    'a reset after the half-close leaves an unanswered write in doubt',
     {},
     `
     open A
@@ -361,7 +361,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'nor does a server that stays open',
+    'a server that stays open after the half-close leaves an unanswered write in doubt',
     {},
     `
     open A
@@ -418,7 +418,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       close A`,
   ],
   [
-    'messages do not, while a command is blocked',
+    'messages do not restart the wait for the old master while a command is blocked',
     {},
     `
     open A
@@ -459,7 +459,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
-    'one that has just replied is',
+    'a master that is down is waited for if it has just replied',
     {},
     `
     open A
@@ -513,7 +513,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with MASTER_UNREACHABLE`,
   ],
   [
-    'a reply that it has not seen is resent',
+    'a read is resent if the client has seen nothing of its incomplete reply',
     { reconnect: true },
     `
     open A
@@ -549,7 +549,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed, 0 of 1 unsent`,
   ],
   [
-    'or if writes may have been lost',
+    'a strict stream closes if writes may have been lost',
     { inFlight: 'close' },
     `
     open A
@@ -565,7 +565,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed`,
   ],
   [
-    'also in an earlier failover',
+    'a strict stream closes if writes may have been lost in an earlier failover',
     { inFlight: 'close' },
     `
     open A
@@ -582,7 +582,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed`,
   ],
   [
-    'or in a change of server that was not reported',
+    'a strict stream that has written closes after a change of server that was not reported',
     { inFlight: 'close' },
     `
     open A
@@ -598,7 +598,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed`,
   ],
   [
-    'or if it is blocked and has asked for its ID',
+    'a strict stream closes at a move if it is blocked and has asked for its ID',
     { inFlight: 'close' },
     `
     open A
@@ -632,7 +632,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: XREAD BLOCK 0 STREAMS s t u 7-1 5 0-0`,
   ],
   [
-    'if that is unknown, a strict stream closes',
+    'a strict stream closes if the last entry for XREAD with $ is unknown',
     { inFlight: 'close' },
     `
     open A
@@ -696,7 +696,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: -READONLY You can't write against a read only replica.`,
   ],
   [
-    'unless the reason has changed',
+    'a refused write is resent a third time if the reason has changed',
     {},
     `
     open A
@@ -824,19 +824,31 @@ test.each<[title: string, options: TestOptions, history: string]>([
 });
 
 test.each([
-  ['by a master that survives', 'open A, …, pass 25, eof A, move A, survived, →', 'to B: INCR a'],
+  ['by a master that survives is resent', 'open A, …, pass 25, eof A, move A, survived, →', 'to B: INCR a'],
   [
-    'and whose report is late',
+    'by a master whose survival is reported late is resent',
     'open A, …, pass 25, eof A, move A, →, pass 480, survived, pass 10',
     'to B: INCR a',
   ],
-  ['but not too late', 'open A, …, pass 25, eof A, move A, →, pass 500', 'IN_DOUBT'],
-  ['by one that has lost writes', 'open A, …, pass 25, eof A, move A, survived false, →', 'IN_DOUBT'],
-  ['by one that was down', 'open A, …, pass 25, eof A, move A down, survived, →', 'IN_DOUBT'],
-  ['right behind other data', 'open A, …, pass 24, eof A, move A, survived, →', 'IN_DOUBT'],
-  ['with a reset', 'open A, …, pass 25, reset A, move A, survived, →', 'IN_DOUBT'],
   [
-    'after the report of an earlier move',
+    'by a master whose survival is not reported within 500 ms is in doubt',
+    'open A, …, pass 25, eof A, move A, →, pass 500',
+    'IN_DOUBT',
+  ],
+  [
+    'by a master that has lost writes is in doubt',
+    'open A, …, pass 25, eof A, move A, survived false, →',
+    'IN_DOUBT',
+  ],
+  [
+    'by a master that was down is in doubt',
+    'open A, …, pass 25, eof A, move A down, survived, →',
+    'IN_DOUBT',
+  ],
+  ['right behind other data is in doubt', 'open A, …, pass 24, eof A, move A, survived, →', 'IN_DOUBT'],
+  ['with a reset is in doubt', 'open A, …, pass 25, reset A, move A, survived, →', 'IN_DOUBT'],
+  [
+    'after the report of an earlier move is in doubt',
     'failover, survived, open A, …, pass 25, eof A, move A unreported, →',
     'IN_DOUBT',
   ],

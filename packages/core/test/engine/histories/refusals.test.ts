@@ -73,7 +73,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A2: GET a`,
   ],
   [
-    'but not on another one, unless the resolver has reported a lossless failover',
+    'after a refusal, a strict stream does not continue on another server without the report of a lossless failover',
     { inFlight: 'close' },
     `
     open A
@@ -92,7 +92,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed, 1 of 1 unsent`,
   ],
   [
-    'nor on the same address after a move that was not reported',
+    'a strict stream does not continue on the same address after a move that was not reported',
     { inFlight: 'close' },
     `
     open A
@@ -134,7 +134,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: eval return 0`,
   ],
   [
-    'the argument of another rejected command is not',
+    'the argument of a rejected GET is not remembered as a script',
     { reconnect: true },
     `
     client: GET return
@@ -188,7 +188,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to C: EVALSHA ${digest} 0`,
   ],
   [
-    'but not one that was restored, or that the user may not call',
+    'a script is not forgotten after it was restored, or because the user may not call it',
     {},
     `
     open A

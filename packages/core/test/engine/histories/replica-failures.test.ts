@@ -18,7 +18,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: GET b`,
   ],
   [
-    'and to the replica once that is long enough ago',
+    'a read goes to the replica once the last write was answered long enough ago',
     { readReplicas: true },
     `
     open A
@@ -74,7 +74,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: $1|x`,
   ],
   [
-    'and is resent if the replica fails before there is a new master',
+    'a read in flight on the replica is resent if the replica fails before there is a new master',
     { readReplicas: true },
     `
     open A
@@ -251,7 +251,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: GET a`,
   ],
   [
-    'nor does one that closes during the replay',
+    'a replica that closes during the replay gets no reads',
     { readReplicas: true },
     `
     open A
@@ -269,7 +269,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: GET a`,
   ],
   [
-    "nor one that keeps the resolver's password",
+    "a replica connection that keeps the resolver's password gets no reads",
     { readReplicas: true, shareCredentials: false, hasPassword: true },
     `
     open A
@@ -300,7 +300,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with MASTER_UNREACHABLE`,
   ],
   [
-    'or with a watched key',
+    'reads do not continue after a crash while a key is watched',
     { readReplicas: true },
     `
     open A
@@ -315,7 +315,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with MASTER_UNREACHABLE`,
   ],
   [
-    'or with a subscription',
+    'reads do not continue after a crash if the client has a subscription',
     { readReplicas: true },
     `
     open A
@@ -330,7 +330,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with MASTER_UNREACHABLE`,
   ],
   [
-    'a read in flight on the replica then counts as unsent',
+    'a read in flight on the replica counts as unsent if a crash of the master closes the stream',
     { readReplicas: true },
     `
     open A
@@ -351,7 +351,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with MASTER_UNREACHABLE, 1 of 1 unsent`,
   ],
   [
-    'the crash is reported as a loss when a command needs the master',
+    'a crash of the master is reported as a loss when a command needs the master',
     { readReplicas: true },
     `
     open A
@@ -367,7 +367,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       as a loss The connection to A:6379 was lost.`,
   ],
   [
-    'or when no replica is left',
+    'a crash of the master is reported as a loss when no replica is left',
     { readReplicas: true },
     `
     open A

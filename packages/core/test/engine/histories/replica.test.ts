@@ -24,7 +24,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: $-1`,
   ],
   [
-    'later settings are replayed there too',
+    'later settings are replayed on the replica too',
     { readReplicas: true },
     `
     open A
@@ -45,7 +45,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to r: GET a`,
   ],
   [
-    "but not shortly after the client's own write",
+    "reads go to the master shortly after the client's own write",
     { readReplicas: true },
     `
     open A
@@ -67,7 +67,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       dial a replica for 5000 ms`,
   ],
   [
-    'nor while a key is watched',
+    'reads go to the master while a key is watched',
     { readReplicas: true },
     `
     open A
@@ -225,7 +225,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with MASTER_UNREACHABLE, 1 of 1 unsent`,
   ],
   [
-    'or until no replica is left',
+    'reads continue after the master has crashed, until no replica is left',
     { readReplicas: true },
     `
     open A

@@ -53,7 +53,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: +PONG|:1`,
   ],
   [
-    'such a write counts as sent if the stream closes',
+    'a write that was answered behind a refused command counts as sent if the stream closes',
     {},
     `
     open A
@@ -68,7 +68,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with refused, 0 of 2 unsent`,
   ],
   [
-    'WAIT reports its loss, also if it was acknowledged without a server',
+    'WAIT reports the loss of a write behind a refused command, also if it was acknowledged without a server',
     { reconnect: true },
     `
     open A
@@ -134,7 +134,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with refused, 1 of 1 unsent`,
   ],
   [
-    'but it does not overtake the confirmation of its subscription',
+    'a push behind a write that is in doubt does not overtake the confirmation of its subscription',
     {},
     `
     open A
@@ -180,7 +180,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A2: GET a`,
   ],
   [
-    'nor is the rest of a push that began before the commands',
+    'the rest of a push that began before the commands is not counted as a reply',
     {},
     `
     open A
@@ -209,7 +209,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: $3|ab`,
   ],
   [
-    'with `durable`, so is a slow message',
+    'with `durable`, a slow message is passed on in parts',
     { durable: { replicas: 1, timeoutMs: 9 } },
     `
     open A
@@ -224,7 +224,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: >2|$1|a|$3|ab`,
   ],
   [
-    'but not a reply that becomes an error',
+    'a slow reply that becomes an error is not passed on in parts',
     { durable: { replicas: 1, timeoutMs: 9 } },
     `
     open A
@@ -239,7 +239,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: -IN_DOUBT`,
   ],
   [
-    'nor one whose cursor is still to be rewritten',
+    'a slow reply whose cursor is still to be rewritten is not passed on in parts',
     {},
     `
     open A
@@ -253,7 +253,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: *2|$1|0|*1|$3|abc`,
   ],
   [
-    'nor one that shows which settings of a transaction have failed',
+    'a slow reply that shows which settings of a transaction have failed is not passed on in parts',
     {},
     `
     open A

@@ -26,7 +26,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       dial after 100 ms`,
   ],
   [
-    'but not after an error that has nothing to do with replicas',
+    'a transaction is not replayed again after an error that has nothing to do with replicas',
     {},
     `
     open A

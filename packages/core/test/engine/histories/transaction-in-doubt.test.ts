@@ -40,7 +40,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to C: INCR a, EXEC, INFO`,
   ],
   [
-    'and the replies to its queued commands need no reply check',
+    'the replies to the queued commands of a resent transaction need no reply check',
     {},
     `
     ${lateTransaction}
@@ -73,7 +73,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: +QUEUED|-IN_DOUBT|-IN_DOUBT`,
   ],
   [
-    'nor that it has run',
+    'a refusal by the next server does not hide that a transaction has run',
     {},
     `
     open A
@@ -91,7 +91,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: :1|+OK|+QUEUED|*1|:1|+OK`,
   ],
   [
-    'but the errors of other commands are passed on',
+    'the errors of the commands around a transaction that is in doubt are passed on',
     { reconnect: true },
     `
     open A
