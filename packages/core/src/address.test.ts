@@ -40,12 +40,12 @@ describe('parseAddress', () => {
   it.each(['redis://user:secret@s1:1', 'user:secret@s1', 'user:sec@ret@s1'])(
     'never quotes a password',
     (text) => {
-      expect(() => parseAddress(text, 26379)).toThrow(/^(?!.*(user|sec|ret)).*"\.\.\.@s1/);
+      expect(() => parseAddress(text, 26379)).toThrow(/^(?!.*(user|sec|ret)).*"\.\.\.@s1/s);
     },
   );
 
   it('does not quote an invalid port, which is the password if a URL lacks its host', () => {
-    expect(() => parseAddress('user:secret', 26379)).toThrow('got "user:..."');
+    expect(() => parseAddress('user:secret', 26379)).toThrow(/^(?!.*secret).*got "user:\.\.\."/s);
   });
 });
 

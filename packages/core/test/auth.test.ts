@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { Program } from '@switchmaster/test-support/program';
 import { allowWarning } from '@switchmaster/test-support/warnings';
@@ -165,12 +166,15 @@ describe('passwords of the default user', () => {
         ...{ sentinels: cluster.sentinels, ...right },
         [kind]: { password: 'wrong' },
       });
-      await expect(resolver.master(within(20_000))).rejects.toMatchObject({
+      const { signal } = within(20_000);
+      await expect(resolver.master({ signal })).rejects.toMatchObject({
         code: 'AUTH_REFUSED',
         message: expect.stringMatching(
           new RegExp(`^${kind === 'node' ? 'Node' : 'Sentinel'} \\S+ rejected the connection: WRONGPASS`),
         ) as string,
       });
+      // A timeout rejects with the same error.
+      expect(signal.aborted).toBe(false);
     }
   });
 });
@@ -275,6 +279,8 @@ it.each([
         message: expect.stringContaining(`rejected the connection: ${text}. The call timed out.`) as string,
       }),
     );
+    const error = await resolver.master(expiredSignal()).catch((reason: unknown) => reason);
+    expect(inspect([error, resolver.diagnose()], { depth: null })).not.toContain('sentinel-secret');
   },
 );
 

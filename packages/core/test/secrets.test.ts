@@ -53,11 +53,14 @@ function printed(value: unknown): string {
 
 function leaked(values: readonly unknown[]): string[] {
   const text = values.map(printed).join('\n');
-  // Searches for each secret in plain, URL-encoded and Base64 form.
+  // Searches for each secret in plain, URL-encoded and Base64 form. Its start is enough, because an error
+  // quotes only the first bytes of an invalid reply.
   return Object.entries(secrets).flatMap(([name, secret]) =>
-    [secret, encodeURIComponent(secret), Buffer.from(secret).toString('base64').slice(0, -4)].some((form) =>
-      text.includes(form),
-    )
+    [
+      secret.slice(0, 12),
+      encodeURIComponent(secret),
+      Buffer.from(secret).toString('base64').slice(0, -4),
+    ].some((form) => text.includes(form))
       ? [name]
       : [],
   );
@@ -66,6 +69,7 @@ function leaked(values: readonly unknown[]): string[] {
 it('the leak detector finds a planted secret', () => {
   expect(leaked([{ deep: [{ in: new Error(`x ${secrets.nodePassword} y`) }] }])).toEqual(['nodePassword']);
   expect(leaked([new Map([[Symbol('x'), { y: secrets.sentinelUser }]])])).toEqual(['sentinelUser']);
+  expect(leaked([`${secrets.nodePassword.slice(0, 15)}...`])).toEqual(['nodePassword']);
 });
 
 describe('no secret appears in any event, error or inspected object', () => {
@@ -234,17 +238,23 @@ describe('no secret appears in any event, error or inspected object', () => {
         node: { credentials: () => ({ password: secrets.nodePassword }) },
       });
       const { events } = new Recorder(resolver);
+      const { received } = command === 'role' ? fakes.master : at(fakes.sentinels, 0);
+      await eventually(() =>
+        expect(received.map(({ text }) => text.toLowerCase()).join()).toContain(command),
+      );
       const error: unknown = await resolver.master(within(150)).catch((reason: unknown) => reason);
       const seen = [error, events, resolver.topology, resolver];
       expect({ command, leaked: leaked(seen) }).toEqual({ command, leaked: [] });
     }
   });
 
-  it.each(['HELLO', 'AUTH', 'ROLE'])('when a server echoes its input (%s)', async (command) => {
+  it.each(['HELLO', 'AUTH'])('when a server echoes its input (%s)', async (command) => {
+    let echoed = '';
     await using echo = await startServer((socket) =>
       socket.on('data', (bytes: Buffer) => {
         const said = String(bytes).replace(/\r\n/g, ' ');
         const known = command !== 'HELLO' && said.includes('HELLO');
+        if (!known) echoed += said;
         socket.write(known ? "-ERR unknown command 'HELLO'\r\n" : `-ERR what is ${said}?\r\n`);
       }),
     );
@@ -256,6 +266,7 @@ describe('no secret appears in any event, error or inspected object', () => {
       node,
     });
     const { events } = new Recorder(resolver);
+    await eventually(() => expect(echoed).toContain(secrets.sentinelPassword));
     const error: unknown = await resolver.master(within(200)).catch((reason: unknown) => reason);
     await eventually(() => expect(events.error.length).toBeGreaterThan(0));
     expect(leaked([error, events, resolver.topology])).toEqual([]);

@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import { ScanCursors } from '../../src/connection/scan-cursors.ts';
 import { argsOf } from '../../src/engine/protocol/request.ts';
@@ -53,7 +54,9 @@ test("the error of a replay has the command and the server's code, but no argume
   pipeline.dispatch({ type: 'move', connection: pipeline.main });
   pipeline.open('B');
   pipeline.read(pipeline.connection('B'), resp("-ERR unknown command, with args beginning with: 'secret'"));
-  expect(closingError(pipeline)?.message).toMatch(/: HELLO failed with ERR\.$/);
+  const error = closingError(pipeline);
+  expect(error?.message).toMatch(/: HELLO failed with ERR\.$/);
+  expect(inspect(error)).not.toContain('secret');
 });
 
 test.each<[before: string[], line: string, result: Result, replayed: string[] | undefined]>([

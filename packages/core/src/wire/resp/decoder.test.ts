@@ -249,7 +249,7 @@ describe('a decoding error', () => {
   it('quotes only a short, escaped excerpt', () => {
     const secret = '\x1b[31m\xff\x00secret and much more of it';
     expect(() => decode([Buffer.from(secret, 'latin1')])).toThrow(
-      /: "\\u001b\[31m\\xff\\u0000secret an"\.\.\.$/,
+      /^[\w :]+: "\\u001b\[31m\\xff\\u0000secret an"\.\.\.$/,
     );
   });
 
