@@ -73,7 +73,10 @@ describe('Observer', () => {
   test('records nothing after it is closed', async () => {
     await observer.close();
     const count = observer.roleChanges.length;
-    await cluster.kill(await cluster.master());
+    await using open = await cluster.observe();
+    const master = await cluster.master();
+    await cluster.kill(master);
+    await eventually(() => expect(open.role(master.address)).toBe('down'));
     expect(observer.roleChanges).toHaveLength(count);
     await observer.close();
   });

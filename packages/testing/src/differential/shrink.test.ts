@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Program } from './program.ts';
-import { shrink } from './shrink.ts';
+import { shrink, type ShrinkOptions } from './shrink.ts';
 
 const program = (args: string, faultAt: number): Program => ({
   steps: args.split(' ').map((word) => ({ kind: 'command', by: 'client', args: [word] })),
@@ -29,6 +29,7 @@ test.each([
 
 test('stops after the last round', async () => {
   const whole = program('a b c d', 1);
-  const fails = async (candidates: readonly Program[]): Promise<boolean[]> => candidates.map(() => false);
+  const fails = vi.fn<ShrinkOptions['fails']>(async (candidates) => candidates.map(() => false));
   expect(await shrink(whole, { fails, batchSize: 1, rounds: 2 })).toBe(whole);
+  expect(fails).toHaveBeenCalledTimes(2);
 });
