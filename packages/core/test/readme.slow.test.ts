@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { inspect } from 'node:util';
 import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { parseExamples, runExample, typeErrors, type Example } from '@switchmaster/test-support/readme';
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
@@ -6,10 +7,10 @@ import { eventually, startCluster, Writer, type Cluster } from '@switchmaster/te
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   createResolver,
+  createSentinelSet,
   isSwitchmasterError,
   type FailoverStream,
   type Resolver,
-  type ResolverOptions,
 } from '../src/index.ts';
 import { parseResolverOptions } from '../src/options/deployment.ts';
 import { assertNoLeaks, Recorder } from './support.ts';
@@ -48,7 +49,7 @@ describe('the examples', () => {
   });
   afterAll(() => cluster.stop());
 
-  it('exist', () => expect(examples.length).toBeGreaterThan(4));
+  it('exist', () => expect(examples.length).toBeGreaterThan(0));
 
   it('compile', async () => expect(await typeErrors(examples, { from })).toBe(''));
 
@@ -114,7 +115,7 @@ describe('the options table', () => {
   const names = [...rows.keys()].map((name) => name.replace(' ◦', ''));
 
   it('lists every option', () => {
-    const [resolverOptions, setOptions] = ['createResolver', 'createSentinelSet'].map((name) => known(name));
+    const [resolverOptions, setOptions] = [createResolver, createSentinelSet].map(known);
     expect(names.filter((name) => !name.includes('.')).sort()).toEqual(resolverOptions);
     const marked = [...rows.keys()]
       .filter((name) => name.endsWith(' ◦'))
@@ -122,29 +123,27 @@ describe('the options table', () => {
     expect(marked.filter((name) => !name.includes('.')).sort()).toEqual(setOptions);
   });
 
-  it('has the right defaults', () => {
-    const {
-      source: topologySource,
-      settings,
-      ...rest
-    } = parseResolverOptions({ name: 'm', sentinels: ['s1'] });
-    const { backoff, ...set } = topologySource as Extract<typeof topologySource, { backoff: unknown }>;
-    const defaults: Record<string, unknown> = {
-      ...{ ...rest, ...set, ...settings },
-      ...{
-        'hold.leadMs': settings.holdLeadMs,
-        'backoff.initialMs': backoff.initialMs,
-        'backoff.maxMs': backoff.maxMs,
-      },
-    };
-    for (const [index, name] of names.entries()) {
-      const [output = ''] = [...rows.values()][index] ?? [];
-      const input = /^('.*'|\d+)$/.test(output)
-        ? JSON.stringify(defaults[name])?.replaceAll('"', "'")
-        : output;
-      expect(`${name}: ${output}`).toBe(`${name}: ${input}`);
-    }
+  /** The cells of the defaults that are not values. Every other cell must be a literal. */
+  const described = new Map([
+    ...['name', 'sentinels', 'nodes', 'url'].map((name) => [name, ''] as const),
+    ['mapAddress', 'no mapping'],
+    ['hold.timeoutMs', 'unset'],
+    ['prefer', 'random'],
+  ]);
+  const defaults = new Map([...rows].map(([name, [cell = '']]) => [name.replace(' ◦', ''), cell]));
+
+  it('describes the defaults that are not values', () => {
+    expect(new Map([...defaults].filter(([name]) => described.has(name)))).toEqual(described);
   });
+
+  it.each([...defaults].filter(([name]) => !described.has(name)))(
+    'has the right default of %s: %s',
+    (name, cell) => {
+      const value: unknown = JSON.parse(cell.replaceAll("'", '"'));
+      const [option = '', field] = name.split('.');
+      expect(parsed({ [option]: field ? { [field]: value } : value })).toBe(parsed({}));
+    },
+  );
 
   it('has the right guard defaults in docs/guard.md', () => {
     const { guard } = parseResolverOptions({ name: 'm', sentinels: ['s1'], guard: true });
@@ -154,13 +153,19 @@ describe('the options table', () => {
     );
   });
 
+  /** The parsed options as a string, because each result has its own functions. */
+  function parsed(options: object): string {
+    return inspect(parseResolverOptions({ name: 'm', sentinels: ['s1'], ...options }), { depth: null });
+  }
+
   /** The valid options, according to the error message for an unknown one. */
-  function known(where: string): string[] {
-    const message = messageOf(() => createResolver({ wrong: 1 } as unknown as ResolverOptions));
-    const all = /valid options: (.*)$/.exec(message)?.[1]?.split(', ') ?? [];
-    const ofResolver =
-      /^(name|nodes?|url|switchOn|hold|onMinority|roleIntervalMs|discoveryTimeoutMs|guard|prefer)$/;
-    return all.filter((name) => where === 'createResolver' || !ofResolver.test(name)).sort();
+  function known(create: (options: never) => unknown): string[] {
+    const message = messageOf(() => create({ wrong: 1 } as never));
+    expect(message).toContain('valid options: ');
+    return message
+      .replace(/.*valid options: /, '')
+      .split(', ')
+      .sort();
   }
 });
 

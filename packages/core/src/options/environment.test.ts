@@ -3,8 +3,9 @@ import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { describe, expect, it, vi } from 'vitest';
-import { type EnvironmentKey, optionsFromEnv, envVarNamesFor } from './environment.ts';
+import { optionsFromEnv } from './environment.ts';
 import { parseResolverOptions } from './deployment.ts';
+import { envVarNamesFor, type EnvironmentKey } from './variables.ts';
 
 const two = [
   { host: 's1', port: 26379 },
@@ -408,12 +409,18 @@ describe('optionsFromEnv()', () => {
 
   it('reads exactly the variables listed in docs/options.md', async () => {
     const page = await readFile(new URL('../../../../docs/options.md', import.meta.url), 'utf8');
-    const [, section = ''] = page.split('### From the environment');
-    const named = [
-      ...(section.split('If variables conflict')[0]?.matchAll(/`((?:SWITCHMASTER|REDIS)_\w+)`/g) ?? []),
-    ].map(([, name]) => name);
-    const certificates = /_(CA|CERT|KEY|SERVERNAME)$/;
-    const read = keys.flatMap((key) => envVarNamesFor(key)).filter((name) => !certificates.test(name));
-    expect(new Set(named.filter((name = '') => !certificates.test(name)))).toEqual(new Set(read));
+    const [table = ''] = /^\| setting +\| variables .*(\n\|.*)+/m.exec(page) ?? [];
+    const listed = table.split('\n').flatMap(variablesIn);
+    expect(new Set(listed)).toEqual(new Set(keys.flatMap((key) => envVarNamesFor(key))));
   });
 });
+
+/** The variables in a table row. It may abbreviate them: "`SWITCHMASTER_NODE_CA`, `_KEY`, and the same with `SENTINEL`". */
+function variablesIn(row: string): string[] {
+  const written = row.match(/(?<=`)(SWITCHMASTER|REDIS)?_\w+(?=`)/g) ?? [];
+  const prefix = written[0]?.replace(/_[A-Z]+$/, '');
+  const names = written.map((name) => (name.startsWith('_') ? `${prefix}${name}` : name));
+  return row.includes('`SENTINEL`')
+    ? names.flatMap((name) => [name, name.replace('NODE', 'SENTINEL')])
+    : names;
+}
