@@ -21,8 +21,6 @@ import {
 } from './variables.ts';
 import { warnIgnored } from './warnings.ts';
 
-export { envVarNamesFor, type EnvironmentKey };
-
 /**
  * Reads all `SWITCHMASTER_*` and `REDIS_*` variables. Used by both `optionsFromEnv()` and the CLI.
  *
