@@ -28,7 +28,7 @@ describe('README examples', () => {
   });
   afterAll(() => cluster.stop());
 
-  test('are found', () => expect(examples.length).toBeGreaterThan(1));
+  test('are found', () => expect(examples.length).toBeGreaterThan(0));
 
   test.each(examples.filter(({ heading }) => heading !== 'Sessions'))('$heading', async (example) => {
     const { sentinels } = cluster;

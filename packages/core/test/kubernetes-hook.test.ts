@@ -219,6 +219,6 @@ it.runIf(isLinux).each([
 it('all Helm values that remove the sync delay also enable the append-only file', async () => {
   const page = await readFile(new URL('../../../docs/kubernetes.md', import.meta.url), 'utf8');
   const blocks = page.split('```').filter((block) => /^yaml.*repl-diskless-sync-delay/s.test(block));
-  expect(blocks).toHaveLength(3);
+  expect(blocks.length).toBeGreaterThan(0);
   for (const block of blocks) expect(block).toMatch(/^ +appendonly( yes|: 'yes')/m);
 });

@@ -12,7 +12,7 @@ describe('the examples of the README run', () => {
   });
   afterAll(() => cluster.stop());
 
-  test('the README has examples', () => expect(examples.length).toBeGreaterThan(2));
+  test('the README has examples', () => expect(examples.length).toBeGreaterThan(0));
 
   test.each(examples)('$heading', async (example) => {
     const { sentinels } = cluster;

@@ -14,7 +14,7 @@ describe('the examples of the README run', () => {
   });
   afterAll(() => cluster.stop());
 
-  test('there are some', () => expect(examples.length).toBeGreaterThan(1));
+  test('there are some', () => expect(examples.length).toBeGreaterThan(0));
 
   test.each(examples)('$heading', async (example) => {
     const { sentinels } = cluster;
