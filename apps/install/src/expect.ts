@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util';
 import { withSentinels } from '@switchmaster/test-support/examples';
 import type { Cluster } from '@switchmaster/testing';
 import { transform } from 'esbuild';
@@ -18,7 +19,7 @@ export async function expectExamples(
       await (await cluster.master(name)).command('FLUSHALL');
     const program = withSentinels(code, cluster.sentinels).replace('listen: 6379', 'listen: 0');
     const output = await runProgram(project, program);
-    for (const line of expectedOutput) expectLine(output, line);
+    expectWholeLines(output, expectedOutput);
   }
 }
 
@@ -35,6 +36,18 @@ async function runProgram(project: TempProject, program: string): Promise<string
     tsconfigRaw: { compilerOptions: { experimentalDecorators: true } },
   });
   return await project.runFile(isCommonJs ? 'main.cjs' : 'app.mjs', code);
+}
+
+/** Throws unless the output has these lines, in this order. It may have others between them. */
+export function expectWholeLines(output: string, expected: readonly string[]): void {
+  // With FORCE_COLOR, `console.log()` colors numbers and objects.
+  const lines = stripVTControlCharacters(output).split('\n');
+  let next = 0;
+  for (const line of expected) {
+    next = lines.indexOf(line, next) + 1;
+    if (next === 0)
+      throw new Error(`Expected the lines ${JSON.stringify(expected)} in this output:\n${output}`);
+  }
 }
 
 export function expectLine(output: string, text: string): void {

@@ -5,7 +5,7 @@ import { withSentinels } from '@switchmaster/test-support/examples';
 import { startCluster } from '@switchmaster/testing';
 import { Checks } from './checks.ts';
 import { extract, guides, readDoc } from './docs.ts';
-import { expectLine } from './expect.ts';
+import { expectLine, expectWholeLines } from './expect.ts';
 import { NewUser } from './new-user.ts';
 
 const check = new Checks([]).run;
@@ -36,5 +36,5 @@ await check('the first install line and the first example', async () => {
   await using cluster = await startCluster({ replicas: 1, downAfterMs: 5000 });
   const program = withSentinels(example.code, cluster.sentinels);
   const output = await user.shell('cd ../app; printf %s "$1" >app.mjs; node app.mjs', [program]);
-  for (const line of example.expectedOutput) expectLine(output, line);
+  expectWholeLines(output, example.expectedOutput);
 });
