@@ -38,6 +38,8 @@ export class Driver implements SocketOwner {
   /** An effect can cause an event, for example when the client writes as soon as it has a reply. Effects keep their order. */
   readonly #effects = new Queue<Effect>();
   #isPerforming = false;
+  /** The engine is not reentrant, and its option `isResendable` can run application code that uses the stream. */
+  #isHandling = false;
   #isWakeScheduled = false;
   #isPaused = false;
   #postponedMove: Event | undefined;
@@ -94,6 +96,7 @@ export class Driver implements SocketOwner {
   }
 
   dispatch(event: Event): void {
+    if (this.#isHandling) return nextTick(this.dispatch.bind(this, event));
     this.#client.onSocketEvent(event.type);
     this.#handle(event);
     if (this.#isPerforming) return;
@@ -112,6 +115,7 @@ export class Driver implements SocketOwner {
 
   /** Sends what the client has just written. No reply or event reaches the client before its `write()` has returned. */
   flush(): void {
+    if (this.#isHandling) return this.#wakeSoon();
     const wasPerforming = this.#isPerforming;
     const { state } = this.engine;
     this.#isPerforming = true;
@@ -137,7 +141,12 @@ export class Driver implements SocketOwner {
     this.#postponedMove = undefined;
     if (move) this.#handle(move);
     applyDueHolds();
-    for (const effect of handle(this.engine, event, now())) this.#effects.push(effect);
+    this.#isHandling = true;
+    try {
+      for (const effect of handle(this.engine, event, now())) this.#effects.push(effect);
+    } finally {
+      this.#isHandling = false;
+    }
   }
 
   #perform(reachesClient: boolean): void {
