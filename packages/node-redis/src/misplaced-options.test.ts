@@ -45,3 +45,15 @@ test('an option that is in effect, or that node-redis has too, causes no warning
   sentinelWith({ ...options, nodeClientOptions: { ...options.node, name: 'worker' }, hold: false });
   sentinelWith({ prefer, readReplicas: true });
 });
+
+test.each(['nodeClientOptions', 'sentinelClientOptions'])(
+  'a socket option in `%s` causes a warning if it is not applied',
+  (name) => {
+    const warningsFor = (socket: object): string[] => warningsOf(() => sentinelWith({ [name]: { socket } }));
+    expect(warningsFor({ tls: true, family: 0, localAddress: '127.0.0.1', lookup() {} })).toEqual([]);
+    expect(warningsFor({ family: 6, localAddress: '127.0.0.1' })).toEqual([
+      expect.stringContaining(`\`${name}.socket.family\` is ignored`),
+      expect.stringContaining(`\`${name}.socket.localAddress\` is ignored`),
+    ]);
+  },
+);

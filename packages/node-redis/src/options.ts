@@ -85,6 +85,9 @@ export interface ClientConfig {
   readonly library: ClientOptions;
 }
 
+/** As in node-redis. */
+export const defaultConnectTimeoutMs = 5000;
+
 export function hasAddress({ url, socket }: ClientOptions): boolean {
   return (url ?? socket?.host ?? socket?.port ?? socket?.path) !== undefined;
 }
@@ -138,7 +141,7 @@ export function parseOptions(options: ClientOptions, parent?: ClientConfig): Cli
       readReplicas,
       recentWrites: sharesWrites ? parent?.stream.recentWrites : recentWrites,
       inFlight: repeat ? 'resend' : 'reject',
-      connectTimeoutMs: socket.connectTimeout ?? 5000,
+      connectTimeoutMs: socket.connectTimeout ?? defaultConnectTimeoutMs,
     },
   };
 }

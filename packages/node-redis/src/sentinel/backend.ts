@@ -5,7 +5,7 @@ import type { Command, LeaseBackend } from '../internals.ts';
 import { clientClosedError, respOf, type Library } from '../library.ts';
 import { Connections, type NodeType } from './connections.ts';
 import type { LeaseKind } from './lease-pool.ts';
-import { warnOfMisplacedOptions } from './misplaced-options.ts';
+import { warnOfMisplacedOptions, warnOfSocketOptions } from './misplaced-options.ts';
 import type { NodeConnection } from './node-connection.ts';
 import {
   optionNames,
@@ -58,6 +58,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     this.#config = parseSentinelOptions(this.#isClient ? options : withoutIgnoredOptions(options));
     this.#resolverLease = new ResolverLease(this.#config.resolver);
     warnOfMisplacedOptions(options, this.#config.resolver);
+    warnOfSocketOptions(options);
     this.#owner = owner;
     this.keyPrefix = this.#config.keyPrefix;
   }

@@ -1,4 +1,4 @@
-import { sameAddress, type NodeAddress, type Resolver } from '@switchmaster/core';
+import { isSwitchmasterError, sameAddress, type NodeAddress, type Resolver } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
 import { diagnose } from '@switchmaster/core/internal';
 import { createClientIn } from '../create-client.ts';
@@ -135,15 +135,16 @@ export class Connections {
   /** Reports an error after each failed discovery attempt, as node-redis does, and rejects after the last one. */
   async #waitForMaster(resolver: Resolver): Promise<void> {
     const { config, onError } = this.#options;
-    for (let left = config.masterTimeoutMs / discoveryIntervalMs; ; left--) {
+    for (let waitedMs = discoveryIntervalMs; ; waitedMs += discoveryIntervalMs) {
       const timeout = AbortSignal.timeout(discoveryIntervalMs);
       try {
         await resolver.master({ signal: AbortSignal.any([timeout, this.#ended.signal]), waitForName: true });
         return;
       } catch (error) {
         this.#ended.signal.throwIfAborted();
-        if (left <= 1 || !timeout.aborted) throw error;
-        onError('MASTER', error as Error, false);
+        if (!timeout.aborted) throw error;
+        if (waitedMs < config.masterTimeoutMs) onError('MASTER', error as Error, false);
+        else if (waitedMs >= config.attemptTimeoutMs || !isDiscovering(resolver, error)) throw error;
       }
     }
   }
@@ -184,6 +185,7 @@ export class Connections {
   #add(type: NodeType, client: Client): NodeConnection {
     const connection = new NodeConnection(client, {
       masterTimeoutMs: this.#options.config.masterTimeoutMs,
+      attemptTimeoutMs: this.#options.config.attemptTimeoutMs,
       diagnose: () => diagnose(this.#options.resolverLease.current),
       onError: (error, isLoss) => {
         if (!this.#ended.signal.aborted) this.#options.onError(type, error, isLoss);
@@ -198,4 +200,12 @@ export class Connections {
     await connection.close();
     this.#all.delete(connection);
   }
+}
+
+/** Whether `reason` for having no master is only that a reply is outstanding. */
+function isDiscovering({ topology }: Resolver, reason: unknown): boolean {
+  if (!isSwitchmasterError(reason)) return false;
+  if (reason.code === 'SENTINELS_UNREACHABLE')
+    return topology.sentinels.some(({ state }) => state !== 'lost');
+  return reason.code === 'TIMED_OUT';
 }

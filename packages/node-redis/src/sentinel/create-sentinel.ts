@@ -35,7 +35,10 @@ export interface SentinelCommands {
 
 /** What our `createSentinel()` returns: node-redis' sentinel object, which also has all methods of `Client`. */
 export type SentinelClient<Client> = {
-  /** Connects to the master. Rejects after `maxCommandRediscovers` + 1 seconds without one. */
+  /**
+   * Connects to the master. Rejects after `maxCommandRediscovers` + 1 seconds without one. An attempt that has not failed
+   * gets at least the `connectTimeout` of the nodes.
+   */
   connect<Self>(this: Self): Promise<Self>;
   /** With this signature, an ordinary client can stand in for the sentinel object in a test. */
   connect(): Promise<Client>;

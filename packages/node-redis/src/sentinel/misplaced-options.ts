@@ -1,5 +1,5 @@
 import type { ResolverOptions } from '@switchmaster/core';
-import { failoverOptionNames, warnOfResolverOptions } from '@switchmaster/core/internal';
+import { failoverOptionNames, warnIgnoredOnce, warnOfResolverOptions } from '@switchmaster/core/internal';
 import { isFailoverOption, type SentinelOptions } from './options.ts';
 
 function fix(name: string): string {
@@ -23,6 +23,21 @@ export function warnOfMisplacedOptions(options: Partial<SentinelOptions>, resolv
   warnOfResolverOptions(options, inEffect, { applied: [...applied, ...failoverOptionNames], fix });
   warnOfResolverOptions(nodeClientOptions, inEffect, { applied, fix });
   warnOfResolverOptions(sentinelClientOptions, inEffect, { applied: ['name'], fix });
+}
+
+/** Warns of the socket options that the resolver lacks. With TLS, it passes `localAddress` on among the TLS options. */
+export function warnOfSocketOptions(options: SentinelOptions): void {
+  for (const name of ['nodeClientOptions', 'sentinelClientOptions'] as const) {
+    const { family, localAddress, tls } = options[name]?.socket ?? {};
+    if (family)
+      warnIgnoredOnce(
+        `\`${name}.socket.family\` is ignored. Remove it, or replace it with a \`lookup\` that returns only that IP version.`,
+      );
+    if (localAddress && !tls)
+      warnIgnoredOnce(
+        `\`${name}.socket.localAddress\` is ignored without TLS. Remove it, and set the source address in the routing table.`,
+      );
+  }
 }
 
 function loginOf(options: SentinelOptions['nodeClientOptions']): ResolverOptions['node'] {

@@ -3,9 +3,12 @@ import type { Command } from '../internals.ts';
 import type { Client } from '../library.ts';
 import { ownEvents } from '../own-events.ts';
 import { linkOf } from '../socket/client-link.ts';
+import { discoveryIntervalMs } from './options.ts';
 
 export interface NodeConnectionOptions {
   readonly masterTimeoutMs: number;
+  /** The wait continues for up to this long while there is a master, and the first attempt has not failed. */
+  readonly attemptTimeoutMs: number;
   /** Returns the reason why there is no master, or `undefined` if there is one. */
   readonly diagnose: () => Error | undefined;
   /** `isLoss` is true if the error closed a working connection, and false if a connection attempt failed. */
@@ -57,7 +60,8 @@ export class NodeConnection {
     const { client } = this;
     // The client must see the end of an open transaction, even if no master is found in time.
     if (client.isReady || !client.isOpen || this.isInTransaction) return command(client);
-    this.#timer ??= setTimeout(() => this.#timeOut(), this.#options.masterTimeoutMs);
+    const { masterTimeoutMs } = this.#options;
+    this.#timer ??= setTimeout(() => this.#timeOut(masterTimeoutMs), masterTimeoutMs);
     return this.#waiting.add(() => command(client));
   }
 
@@ -81,10 +85,13 @@ export class NodeConnection {
     this.client.destroy();
   }
 
-  #timeOut(): void {
-    const { diagnose, masterTimeoutMs } = this.#options;
-    const fallback = new Error(`The master did not complete the handshake within ${masterTimeoutMs} ms.`);
-    this.#rejectWaiting(diagnose() ?? this.#lastError ?? fallback);
+  #timeOut(waitedMs: number): void {
+    const { diagnose, attemptTimeoutMs } = this.#options;
+    const failure = diagnose() ?? this.#lastError;
+    if (failure) this.#rejectWaiting(failure);
+    else if (waitedMs < attemptTimeoutMs)
+      this.#timer = setTimeout(() => this.#timeOut(waitedMs + discoveryIntervalMs), discoveryIntervalMs);
+    else this.#rejectWaiting(new Error(`The master did not complete the handshake within ${waitedMs} ms.`));
   }
 
   #sendWaiting(): void {

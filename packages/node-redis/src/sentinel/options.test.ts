@@ -85,3 +85,24 @@ test.each([
   expect(resolver).toHaveProperty(name, value);
   expect(client).not.toHaveProperty(name);
 });
+
+test.each([
+  [0, false],
+  ['0', false],
+  [-1, false],
+  [1, true],
+  [null, true],
+  ['many', true],
+])('maxCommandRediscovers: %o resends commands in flight: %s', (maxCommandRediscovers, repeat) => {
+  expect(parse({ maxCommandRediscovers }).client).toMatchObject({ repeat });
+});
+
+test('passes each `lookup` to the resolver', () => {
+  const [node, sentinel] = [{ lookup() {} }, { lookup() {} }];
+  const { resolver } = parse({
+    nodeClientOptions: { socket: node },
+    sentinelClientOptions: { socket: sentinel },
+  });
+  expect(resolver).toMatchObject({ node, sentinel });
+  expect(parse({ nodeClientOptions: { socket: { lookup: null } } }).resolver.node?.lookup).toBeUndefined();
+});

@@ -1,6 +1,8 @@
+import type { LookupFunction } from 'node:net';
 import { SwitchmasterError, type NodeAddress, type ResolverOptions } from '@switchmaster/core';
 import { failoverOptionNames, pickFailoverOptions } from '@switchmaster/core/internal';
 import { ClientIdentity, isStreaming, type CredentialOptions } from '../credentials.ts';
+import { defaultConnectTimeoutMs } from '../options.ts';
 import type { SentinelFailoverOptions } from './failover-options.ts';
 
 /** The options of node-redis' `createSentinel()` that this package reads. All others go to the clients unchanged. */
@@ -24,7 +26,15 @@ type ServerOptions = NonNullable<ResolverOptions['node']>;
 
 interface ServerClientOptions extends CredentialOptions {
   readonly url?: string | undefined;
-  readonly socket?: object | undefined;
+  readonly socket?: ServerSocketOptions | undefined;
+}
+
+interface ServerSocketOptions {
+  readonly connectTimeout?: number | undefined;
+  readonly lookup?: LookupFunction | undefined;
+  readonly tls?: unknown;
+  readonly family?: unknown;
+  readonly localAddress?: unknown;
 }
 
 export interface SentinelConfig {
@@ -36,6 +46,8 @@ export interface SentinelConfig {
   readonly replicaPoolSize: number;
   /** How long `connect()` and commands wait for a master. */
   readonly masterTimeoutMs: number;
+  /** How long they wait for a first attempt that has not failed, even if `masterTimeoutMs` is shorter. */
+  readonly attemptTimeoutMs: number;
   readonly emitsClientErrors: boolean | undefined;
   readonly keyPrefix: unknown;
 }
@@ -102,10 +114,14 @@ export function withoutIgnoredOptions(options: SentinelOptions): SentinelOptions
 /** node-redis retries discovery once a second. */
 export const discoveryIntervalMs = 1000;
 
-/** node-redis never gives up with `Infinity` or `NaN`, but a timer accepts only 31 bits. */
-function masterTimeoutOf({ maxCommandRediscovers }: SentinelOptions): number {
-  const attempts = Math.max(0, Number(maxCommandRediscovers ?? 16)) + 1;
-  return Math.min(attempts * discoveryIntervalMs || Infinity, 2 ** 31 - 1);
+/** How often node-redis tries a discovery or a command. It never gives up with `NaN`. */
+function attemptsOf({ maxCommandRediscovers }: SentinelOptions): number {
+  return Math.max(0, Number(maxCommandRediscovers ?? 16)) + 1 || Infinity;
+}
+
+/** A timer accepts only 31 bits. */
+function masterTimeoutOf(options: SentinelOptions): number {
+  return Math.min(attemptsOf(options) * discoveryIntervalMs, 2 ** 31 - 1);
 }
 
 /** Socket options that are passed on to the clients. */
@@ -159,14 +175,15 @@ export function parseSentinelOptions(options: SentinelOptions): SentinelConfig {
       username: undefined,
       password: undefined,
       credentialsProvider: provider && isStreaming(provider) ? provider : undefined,
-      // A sentinel object always waits for a connection, and resends commands that were in flight.
+      // A sentinel object always waits for a connection.
       disableOfflineQueue: false,
-      repeat: true,
+      repeat: attemptsOf(options) >= 2,
       masterTimeoutMs,
     },
     masterPoolSize: Number(options.masterPoolSize ?? 1),
     replicaPoolSize: Number(options.replicaPoolSize ?? 0),
     masterTimeoutMs,
+    attemptTimeoutMs: nodeClientOptions.socket?.connectTimeout || defaultConnectTimeoutMs,
     emitsClientErrors: options.passthroughClientErrorEvents,
     keyPrefix,
   };
@@ -190,6 +207,7 @@ function toServerOptions(
   return {
     credentials: identity.forResolver(`${optionName}.`),
     tls: tls ? tlsOptions : undefined,
+    lookup: typeof socket?.lookup === 'function' ? socket.lookup : undefined,
   };
 }
 
