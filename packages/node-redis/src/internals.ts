@@ -79,9 +79,24 @@ export function rejectPending(client: Client, { inFlight, notSent, neverSent }: 
     if (queue) (Object.getPrototypeOf(queue) as Queue).flushWaitingForReply.call(queue, inFlight);
     return queue?.flushAll(notSent);
   }
-  const last = neverSent + [...queue.commandsToWrite()].length;
+  const last = neverSent + takeUnwritten(queue);
   for (let left = queue.pendingCount; left > 0; left--)
     queue.decoder.onErrorReply(left > last ? inFlight : notSent);
+}
+
+/**
+ * Moves the queued commands to those that wait for a reply, and returns how many replies they expect. With `trackingMode`,
+ * node-redis adds an entry for `CLIENT CACHING` as it moves a read. It drops a command that it cannot encode.
+ */
+function takeUnwritten(queue: Queue): number {
+  let replies = 0;
+  let before = queue.pendingCount ?? 0;
+  for (const _ of queue.commandsToWrite()) {
+    const after = queue.pendingCount ?? 0;
+    replies += 1 + Math.max(0, after - before);
+    before = after;
+  }
+  return replies;
 }
 
 /** Intercepts the reset of the queue that follows each lost connection and each failed attempt. */

@@ -71,6 +71,8 @@ export class ConnectionState implements TransactionOwner {
   /** Records `multi().exec()`. If keys are watched, returns a function that reports whether their connection has closed. */
   takeWatch(): (() => boolean) | undefined {
     const watches = [...this.#watches];
+    // node-redis 6.4 keeps the `WATCH` of a transaction that was cancelled before it was sent.
+    if (watches.length === 0 && this.#client.isWatching) watches.push({ connection: this.connection });
     this.#watches.clear();
     this.#transaction = undefined;
     return watches.length === 0 ? undefined : () => watches.some((watch) => isLost(watch, this));
