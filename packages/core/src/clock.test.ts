@@ -30,13 +30,22 @@ test('a deadline fires on time in an otherwise idle process', async () => {
   expect(Number(tookMs)).toBeLessThan(nextMs / 2);
 });
 
-test('a time that has passed causes no warning', async () => {
+test('a delay is limited to the range that timers accept', async () => {
   const text = await run(`
-    import { after, deadline, wait } from './clock.ts';
-    process.on('warning', ({ name }) => name.startsWith('Timeout') && console.log(name));
-    for (const start of [after, deadline, wait]) start(-1, () => {});
+    import { syncBuiltinESMExports } from 'node:module';
+    import { mock } from 'node:test';
+    import timers from 'node:timers';
+    const spy = mock.method(timers, 'setTimeout').mock;
+    syncBuiltinESMExports();
+    const { after, deadline, wait } = await import('./clock.ts');
+    for (const start of [after, deadline, wait]) {
+      spy.resetCalls();
+      for (const delayMs of [-1, 5, 2 ** 31, Infinity]) start(delayMs, () => {});
+      for (const { result } of spy.calls) clearTimeout(result);
+      console.log(spy.calls.map((call) => call.arguments[1]).join(' '));
+    }
   `);
-  expect(text).toBe('');
+  expect(text.split('\n')).toEqual(Array(3).fill('0 5 2147483647 2147483647'));
 });
 
 test('a resolver works under jsdom, whose timers are numbers and which has no setImmediate()', async () => {

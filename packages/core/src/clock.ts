@@ -34,9 +34,12 @@ export function immediate(run: () => void): NodeJS.Immediate {
   return setImmediate(run);
 }
 
-/** A time can have passed before its timer is set, and newer versions of Node.js warn of a negative delay. */
+/**
+ * A time can have passed before its timer is set, and newer versions of Node.js warn of a negative delay. A delay above
+ * the maximum would become 1 ms.
+ */
 function startTimer(delayMs: number, run: () => void): NodeJS.Timeout {
-  return setTimeout(run, Math.max(0, delayMs));
+  return setTimeout(run, Math.min(Math.max(0, delayMs), maxTimeoutMs));
 }
 
 /** A `setTimeout()` that does not keep the process alive. Returns a function that cancels it. */
