@@ -1,5 +1,5 @@
 import { closedPort } from '@switchmaster/test-support/closed-port';
-import { expectWarnings } from '@switchmaster/test-support/warnings';
+import { expectWarnings, warningsOf } from '@switchmaster/test-support/warnings';
 import { Redis } from 'ioredis';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { sourceFor } from '../src/register/leases.ts';
@@ -49,6 +49,15 @@ describe('the failover options', () => {
     expectWarnings(/^`guard` is ignored.*The preload hook does not take it\. Use createRedis\(\)/);
     const { options } = create({ guard: true, password: 'secret', node: { password: 'secret' } });
     expect(options.Connector).toBe(SentinelConnector);
+  });
+
+  test('`sentinelCommandTimeout` causes a warning only if it exceeds the timeout in effect', () => {
+    const warningsFor = (options: object): string[] => warningsOf(() => create(options));
+    expect(warningsFor({ sentinelCommandTimeout: 1000 })).toEqual([]);
+    expect(warningsFor({ sentinelCommandTimeout: 5000, commandTimeoutMs: 5000 })).toEqual([]);
+    expect(warningsFor({ sentinelCommandTimeout: 5000 })).toEqual([
+      expect.stringMatching(/^`sentinelCommandTimeout` is ignored.* 1000 ms.*`commandTimeoutMs`/),
+    ]);
   });
 
   test('an invalid one gets the default, and the hook still applies', () => {

@@ -17,6 +17,8 @@ import { parseServerOptions } from './server.ts';
 import { isUrl, type DeploymentUrl } from './url.ts';
 import { warnIgnored, warnIgnoredOnce } from './warnings.ts';
 
+export const defaultCommandTimeoutMs = 1000;
+
 /** Resolver options after validation, with all defaults applied. The rest of core does not validate them again. */
 export interface ParsedResolverOptions extends DialOptions {
   readonly name: string;
@@ -133,7 +135,7 @@ function parseDialOptions(options: AnyOptions): DialOptions {
   return {
     mapAddress: parseAddressMap(options.mapAddress),
     connectTimeoutMs: duration(options.connectTimeoutMs, 'connectTimeoutMs', 1000),
-    commandTimeoutMs: duration(options.commandTimeoutMs, 'commandTimeoutMs', 1000),
+    commandTimeoutMs: duration(options.commandTimeoutMs, 'commandTimeoutMs', defaultCommandTimeoutMs),
     credentialsTimeoutMs: duration(options.credentialsTimeoutMs, 'credentialsTimeoutMs', 5000),
   };
 }

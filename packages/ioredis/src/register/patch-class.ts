@@ -1,6 +1,13 @@
 import { formatAddress } from '@switchmaster/core';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
-import { debug, failoverOptionNames, warnOfResolverOptions } from '@switchmaster/core/internal';
+import {
+  debug,
+  defaultCommandTimeoutMs,
+  failoverOptionNames,
+  pickFailoverOptions,
+  warnIgnoredOnce,
+  warnOfResolverOptions,
+} from '@switchmaster/core/internal';
 import { hookConstructor } from '../constructor-hook.ts';
 import type { Client, RedisClass } from '../internals.ts';
 import { roleOf } from '../options.ts';
@@ -61,6 +68,7 @@ function replaceConnector(client: ConstructingClient, library: string, log: Log)
     const { lease } = sourceFor(options);
     const sentinels = sentinelAddresses(options).map(formatAddress).join(', ');
     warnOfResolverOptions(options, resolverOptions(options), placement);
+    warnOfSentinelTimeout(options);
     options.Connector = SentinelConnector;
     // The lease is normally released when a connection ends. This covers a client that ends without ever connecting.
     client.on('end', () => lease.release(client));
@@ -71,4 +79,14 @@ function replaceConnector(client: ConstructingClient, library: string, log: Log)
     debug?.(`hook: leave a client of ${library} alone: ${message}`);
     log(`${library} keeps its own Sentinel support for '${options.name}': ${message}`);
   }
+}
+
+/** A shorter timeout needs no warning, because the resolver queries all sentinels at once. */
+function warnOfSentinelTimeout(options: SentinelClientOptions): void {
+  const { commandTimeoutMs = defaultCommandTimeoutMs } = pickFailoverOptions(options);
+  if ((options.sentinelCommandTimeout ?? 0) > commandTimeoutMs)
+    warnIgnoredOnce(
+      `\`sentinelCommandTimeout\` is ignored, and sentinels must reply within ${commandTimeoutMs} ms. ` +
+        'If they need longer, set `commandTimeoutMs` beside it.',
+    );
 }

@@ -8,6 +8,7 @@ import { optionNames } from '../sentinel-options.ts';
 import { sourceFor } from './leases.ts';
 
 export interface SentinelClientOptions extends ClientOptions {
+  readonly sentinelCommandTimeout?: number | undefined;
   readonly sentinelRetryStrategy?: ((times: number) => unknown) | null | undefined;
 }
 
