@@ -199,6 +199,21 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     expect(redis.errors).toEqual([]);
   });
 
+  test('a client that ends while it reconnects forgets its user and its retry delay', async () => {
+    const { cluster, master } = await startWithMaster();
+    await master.command('ACL', 'SETUSER', 'tenant', 'on', '>secret', '+@all');
+    for (const delayMs of [0, 600_000]) {
+      const redis = track(createRedis(resolverOf(cluster), { client, retryStrategy: () => delayMs }));
+      await redis.ping();
+      await redis.auth('tenant', 'secret');
+      redis.once('reconnecting', () => redis.disconnect());
+      redis.stream.destroy();
+      await new Promise((resolve) => redis.once('end', resolve));
+      await redis.connect();
+      expect(await redis.acl('WHOAMI')).toBe('default');
+    }
+  });
+
   test('a database that the user was refused is not selected', async () => {
     const { cluster, master } = await startWithMaster();
     await master.command('ACL', 'SETUSER', 'limited', 'on', '>secret', '~*', '+@all', '-select');

@@ -24,9 +24,9 @@ export class Retries implements RetryPolicy {
     wrapRetryHooks(options, this);
   }
 
-  /** To be called when ioredis connects. */
-  take(): NextAttempt {
-    const next = this.#next;
+  /** To be called when ioredis connects. A client that has ended has no pending retry. */
+  take(hasEnded: boolean): NextAttempt {
+    const next: NextAttempt = hasEnded ? { kind: 'first' } : this.#next;
     this.#next = { kind: 'first' };
     this.#last = undefined;
     return next;
