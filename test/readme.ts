@@ -4,7 +4,7 @@
  * - Each `ts` code block is a complete module that exits by itself.
  * - `['s1:26379', 's2:26379', 's3:26379']` or `['127.0.0.1:26379']` is replaced with the addresses of the test's sentinels.
  * - `console.log(…); // text` means that the example must print `text`.
- * - No example may cause a warning from switchmaster.
+ * - No example may cause a warning from switchmaster, except about an outage.
  */
 import { execFile } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -82,11 +82,14 @@ export async function runExample({ code }: Example, options: RunOptions): Promis
   });
 }
 
+/** These report on the servers, which some tests stop and a busy machine can delay. */
+const outageCodes = new Set(['SWITCHMASTER_WAITING', 'SWITCHMASTER_CACHE_UNAVAILABLE']);
+
 /** Listens until the end of the test or suite, because a Nest module reads its options only when a test starts it. */
 function forbidWarnings(): void {
   const warnings: string[] = [];
-  const record = ({ name, message }: Error): void => {
-    if (name === 'SwitchmasterWarning') warnings.push(message);
+  const record = ({ name, code = '', message }: NodeJS.ErrnoException): void => {
+    if (name === 'SwitchmasterWarning' && !outageCodes.has(code)) warnings.push(message);
   };
   process.on('warning', record);
   const atEnd = TestRunner.getCurrentTest() ? onTestFinished : afterAll;
