@@ -111,6 +111,26 @@ it('a TLS connection is reset after a timeout too', async () => {
   await eventually(() => expect(errors).toMatchObject([{ code: 'ECONNRESET' }]));
 });
 
+it('the commands of one tick share a TLS record, so that a reset cannot split a transaction', async () => {
+  const commandsPerRecord: number[] = [];
+  await using server = await startServer((socket) => {
+    const secure = new TLSSocket(socket, { isServer: true, ...tls }).on('error', () => {});
+    secure.on('data', (record) => {
+      const count = String(record).split('*').length - 1;
+      commandsPerRecord.push(count);
+      secure.write('+OK\r\n'.repeat(count));
+    });
+  });
+  const { host, port } = server;
+  const node = { tls: { ca: tls.ca, servername: 'localhost' } };
+  const timeouts = { connectTimeoutMs: 20_000, commandTimeoutMs: 20_000 };
+  const servers = createServers({ name: 'm', sentinels: [{ host, port }], node, ...timeouts });
+  using connection = await servers.connect('node', { host, port });
+  await connection.request('PING');
+  await Promise.all(['MULTI', 'ROLE', 'EXEC'].map((command) => connection.request(command)));
+  expect(commandsPerRecord).toEqual([1, 3]);
+});
+
 it('a TLS connection reaches the second address of a host name', async () => {
   const { host, port } = await cluster.master();
   const lookup: LookupFunction = (_host, _options, callback) =>

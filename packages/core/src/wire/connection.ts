@@ -246,8 +246,9 @@ export class Connection {
         this.destroy(this.#error('TIMED_OUT', `did not reply to ${names} within ${commandTimeoutMs} ms`));
       });
       this.#pending.push({ expected, endsOnError, replies: [], cancelDeadline, resolve, reject });
-      if (!this.#hasReceivedData) {
+      if (!this.#hasReceivedData || this.#endpoint.resetsOnTimeout) {
         // If the server has closed the connection, a second write would fail and discard the unread reply that says why.
+        // After a reset, a server that was stalled runs only the first TLS record, which must hold a whole transaction.
         this.#socket.cork();
         nextTick(() => this.#socket.uncork());
       }
