@@ -145,13 +145,20 @@ describe.concurrent('after a promotion', () => {
   });
 
   it.each<[string, Partial<Progress>, string]>([
-    ['the demotion is not confirmed', { offset: 100n, pausedUntil: 2 }, 'is not known to be a replica'],
+    ['the demotion is not confirmed', { offset: 100n, pausedUntil: 2 }, 'did not confirm its demotion'],
+    ['the demotion was skipped', { isDemotionSkipped: true }, 'may have the only complete copy'],
+    [
+      'the offset advanced by no whole number of pings',
+      { ...paused, pausedAt: -5000, offsetAtDemotion: 130n },
+      unproven,
+    ],
+    ['the offset advanced by too many pings', { ...paused, offsetAtDemotion: 128n }, unproven],
     ['the extension was late', extendedLate, unproven],
     ['the demotion was late', demotedLate, unproven],
     ['the new master lacks one byte', { ...demotedLate, offsetAtDemotion: 101n }, unproven],
     [
-      'another client lifted the pause',
-      { ...paused, replacedPingPeriod: 10, offsetAtDemotion: 130n },
+      'the offset advanced although pings were suspended',
+      { ...paused, replacedPingPeriod: 10, offsetAtDemotion: 114n },
       unproven,
     ],
     ['the old master has restarted', { ...complete, masterRunId: 'a', demotedRunId: 'b' }, 'has restarted'],

@@ -27,8 +27,8 @@ export async function demote(context: SwitchoverContext): Promise<string> {
   try {
     await sendDemotion(context);
     await recordDemotion(context);
-  } catch (error) {
-    await retryDemotion(context, error as Error);
+  } catch {
+    await retryDemotion(context);
   }
   return `${master.label} is now a replica of ${candidate.label}`;
 }
@@ -39,28 +39,28 @@ async function sendDemotion({ master, candidate, progress }: SwitchoverContext):
   if (role.kind === 'master') progress.offsetAtDemotion = role.offset;
 }
 
-async function recordDemotion({ master, progress }: SwitchoverContext): Promise<true> {
+async function recordDemotion({ master, progress }: SwitchoverContext): Promise<void> {
   progress.demotedAt ??= performance.now();
   progress.demotedRunId = await queryRunId(master);
-  return true;
 }
 
 /**
  * Tries again whenever the old master replies. The sentinels would demote it only after the write pause has expired, and
  * up to ten seconds later if they were cut off from it too.
  */
-async function retryDemotion(context: SwitchoverContext, { message }: Error): Promise<void> {
+async function retryDemotion(context: SwitchoverContext): Promise<void> {
   const { master, candidate } = context;
-  const attempt = async (): Promise<true | undefined> => {
+  const attempt = async (): Promise<true> => {
     if ((await queryRole(master)).kind === 'master') {
       // The new master may have failed during the wait.
       await checkNewMaster(context);
-      if (!(await isMaster(candidate))) return undefined;
+      if (!(await isMaster(candidate))) throw new Error(`${candidate.label} is no longer a master`);
       await sendDemotion(context);
     }
-    return await recordDemotion(context);
+    await recordDemotion(context);
+    return true;
   };
-  const what = `the demotion of ${master.label} (${withoutPeriod(message)})`;
+  const what = `the demotion of ${master.label}`;
   await pollUntil(attempt, { deadline: demotionDeadline(context), intervalMs: 50, what });
 }
 

@@ -63,6 +63,7 @@ async function pauseFor({ master, progress }: SwitchoverContext, lengthMs: numbe
   const sentAt = performance.now();
   progress.renewedAt = sentAt;
   await master.request('CLIENT', 'PAUSE', lengthMs, 'WRITE');
+  // The previous pause may have expired first, and let writes through.
   if (performance.now() >= previousEnd) delete progress.offset;
   progress.pausedUntil = Math.max(previousEnd, sentAt + lengthMs);
 }

@@ -5,6 +5,9 @@
 import { parseInfo } from '../../servers/replies.ts';
 import type { Progress, SwitchoverContext } from './context.ts';
 
+/** The size of a `PING` in the replication stream. */
+const pingBytes = 14;
+
 /** Says why acknowledged writes may be lost after a promotion. Returns `undefined` only on proof that none is. */
 export async function findPossibleLoss(context: SwitchoverContext): Promise<string | undefined> {
   const cause = await findCause(context);
@@ -13,7 +16,8 @@ export async function findPossibleLoss(context: SwitchoverContext): Promise<stri
 
 async function findCause(context: SwitchoverContext): Promise<string | undefined> {
   const { progress } = context;
-  if (progress.demotedAt === undefined) return 'is not known to be a replica';
+  if (progress.isDemotionSkipped) return 'may have the only complete copy of the data';
+  if (progress.demotedAt === undefined) return 'did not confirm its demotion in time';
   // A restart ends the pause, and the offsets can no longer be compared.
   if (progress.demotedRunId !== progress.masterRunId)
     return progress.demotedRunId === undefined ? 'may have restarted' : 'has restarted';
@@ -25,10 +29,12 @@ async function findCause(context: SwitchoverContext): Promise<string | undefined
 }
 
 function hasStayedPaused(progress: Progress): boolean {
-  const { offset, offsetAtDemotion = offset, pausedUntil = 0, demotedAt = Infinity } = progress;
-  // Another client can lift the pause. The offset shows that, unless pings advance it too.
-  const hasAdvanced = progress.replacedPingPeriod !== undefined && offsetAtDemotion !== offset;
-  return offset !== undefined && demotedAt < pausedUntil && !hasAdvanced;
+  const { offset, offsetAtDemotion, pausedAt = 0, pausedUntil = 0, demotedAt = Infinity } = progress;
+  if (offset === undefined || demotedAt >= pausedUntil) return false;
+  // Another client can lift the pause. A paused master adds only pings to its offset, at most one per second.
+  const pings = Number((offsetAtDemotion ?? offset) - offset) / pingBytes;
+  const maxPings = progress.replacedPingPeriod === undefined ? Math.ceil((demotedAt - pausedAt) / 1000) : 0;
+  return Number.isInteger(pings) && pings <= maxPings;
 }
 
 /** In a coordinated failover, the master pauses writes, waits for the candidate and demotes itself. */
