@@ -65,7 +65,7 @@ test('the wait ends hold.timeoutMs after the first reply, and does not begin aga
   expect([await send('SET key 2'), waits()]).toEqual(['+OK', before]);
 });
 
-test('the wait of confirmWrite() ends too', async () => {
+test('the wait of confirmWrite() ends at the timeout', async () => {
   const { master, resolver, cutOff } = await setUp({ timeoutMs: 300 });
   await cutOff();
   expect(await confirmWrite(resolver, master)).toBe(true);
@@ -74,7 +74,7 @@ test('the wait of confirmWrite() ends too', async () => {
 test.each([
   ['a stream', '+OK'],
   ['confirmWrite()', true],
-])('so does an earlier wait of %s for a failover', async (client, expected) => {
+])('a wait of %s that began before the cut ends at the timeout', async (client, expected) => {
   const { fakes, master, resolver, send, cutOff } = await setUp({ timeoutMs: 300 });
   const announceStart = (): number =>
     at(fakes.sentinels, 0).publish('+try-failover', `master mymaster ${master.host} ${master.port}`);

@@ -164,8 +164,8 @@ async function rejection(
   return { code, message, early };
 }
 
-describe('master() explains why there is no master', () => {
-  it('immediately if the sentinels do not know the name', async () => {
+describe('the wait for a master', () => {
+  it('fails with the reason immediately if the sentinels do not know the name', async () => {
     await using fakes = await startFakes();
     const queried = fakes.addresses.map(({ port }) => `${loopback}:${port}`).join(', ');
     expect(await rejection(fakes.addresses, 'at once', 'other')).toEqual({
@@ -175,7 +175,7 @@ describe('master() explains why there is no master', () => {
     });
   });
 
-  it('immediately even if one sentinel is down and one hangs', async () => {
+  it('fails with the reason immediately even if one sentinel is down and one hangs', async () => {
     await using fakes = await startFakes();
     await at(fakes.sentinels, 0).close();
     at(fakes.sentinels, 1).hang();
@@ -185,7 +185,7 @@ describe('master() explains why there is no master', () => {
     });
   });
 
-  it('but succeeds if one sentinel knows the name', async () => {
+  it('succeeds if one sentinel knows the name', async () => {
     await using fakes = await startFakes();
     at(fakes.sentinels, 0).forget('mymaster');
     at(fakes.sentinels, 1).forget('mymaster');
@@ -193,7 +193,7 @@ describe('master() explains why there is no master', () => {
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });
 
-  it('at the timeout if no sentinel is reachable', async () => {
+  it('fails with the reason at the timeout if no sentinel is reachable', async () => {
     const { host, port } = await deadAddress();
     expect(await rejection([{ host, port }], /ECONNREFUSED/)).toEqual({
       code: 'SENTINELS_UNREACHABLE',
@@ -202,7 +202,7 @@ describe('master() explains why there is no master', () => {
     });
   });
 
-  it('at the timeout if all sentinels hang', async () => {
+  it('fails with the reason at the timeout if all sentinels hang', async () => {
     await using fake = await startFakeSentinel({ host: loopback });
     fake.hang();
     expect(await rejection([fake], /did not reply to HELLO/)).toEqual({
@@ -212,7 +212,7 @@ describe('master() explains why there is no master', () => {
     });
   });
 
-  it('immediately if a Redis node was configured as a sentinel', async () => {
+  it('fails with the reason immediately if a Redis node was configured as a sentinel', async () => {
     await using node = await startFakeNode({ host: loopback });
     expect(await rejection([node], 'at once')).toEqual({
       code: 'PROTOCOL_ERROR',
@@ -221,12 +221,12 @@ describe('master() explains why there is no master', () => {
     });
   });
 
-  it('but keeps waiting if another sentinel may come back', async () => {
+  it('continues if one address is a Redis node, but another sentinel may come back', async () => {
     await using node = await startFakeNode({ host: loopback });
     expect(await rejection([node, await deadAddress()], /not a sentinel/)).toMatchObject({ early: false });
   });
 
-  it('but keeps waiting with waitForName', async () => {
+  it('continues with waitForName if the sentinels do not know the name', async () => {
     await using fakes = await startFakes();
     for (const fake of fakes.sentinels) fake.forget('mymaster');
     await using resolver = fastResolver({ sentinels: fakes.addresses });
@@ -236,7 +236,7 @@ describe('master() explains why there is no master', () => {
     expect(await master).toEqual(addressOnly(fakes.master));
   });
 
-  it('at the timeout if the sentinel does not speak RESP', async () => {
+  it('fails with the reason at the timeout if the sentinel does not speak RESP', async () => {
     await using web = await startServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     expect(await rejection([web], /invalid RESP/)).toMatchObject({
       code: 'PROTOCOL_ERROR',
@@ -244,7 +244,7 @@ describe('master() explains why there is no master', () => {
     });
   });
 
-  it('at the timeout if the master is unreachable', async () => {
+  it('fails with the reason at the timeout if the master is unreachable', async () => {
     await using fakes = await startFakes();
     await fakes.master.close();
     const { port } = fakes.master;
@@ -255,7 +255,7 @@ describe('master() explains why there is no master', () => {
     });
   });
 
-  it('at the timeout if the master is a replica', async () => {
+  it('fails with the reason at the timeout if the master is a replica', async () => {
     await using fakes = await startFakes();
     fakes.master.role = 'replica';
     expect(await rejection(fakes.addresses, /but it is a replica/)).toEqual({
@@ -265,7 +265,7 @@ describe('master() explains why there is no master', () => {
     });
   });
 
-  it('at the timeout if the master is a sentinel', async () => {
+  it('fails with the reason at the timeout if the master is a sentinel', async () => {
     await using fakes = await startFakes({ sentinels: 2 });
     const [one, other] = [at(fakes.sentinels, 0), at(fakes.sentinels, 1)];
     for (const fake of fakes.sentinels) fake.master = addressOnly(other);
@@ -276,7 +276,7 @@ describe('master() explains why there is no master', () => {
     });
   });
 
-  it('at the timeout if the master does not speak RESP', async () => {
+  it('fails with the reason at the timeout if the master does not speak RESP', async () => {
     await using fakes = await startFakes();
     await using web = await startServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     for (const fake of fakes.sentinels) fake.master = addressOnly(web);
@@ -286,7 +286,7 @@ describe('master() explains why there is no master', () => {
     });
   });
 
-  it('and connect() rejects with the same errors', async () => {
+  it('fails with the same errors in connect() as in master()', async () => {
     await using fakes = await startFakes();
     await using unknown = fastResolver({ name: 'other', sentinels: fakes.addresses });
     await expect(unknown.connect(within(20_000))).rejects.toMatchObject({ code: 'NAME_UNKNOWN' });

@@ -232,8 +232,8 @@ describe('a shared sentinel set', () => {
   });
 });
 
-describe('sentinels are discovered', () => {
-  it('as soon as a sentinel announces a new one', async () => {
+describe('sentinel discovery', () => {
+  it('adds a sentinel as soon as another announces it', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });
     await resolver.master(within(20_000));
@@ -250,7 +250,7 @@ describe('sentinels are discovered', () => {
     await eventually(() => expect(states(resolver)).toContain(`${loopback}:${fourth.port} learnt connected`));
   });
 
-  it('by polling if the event was missed', async () => {
+  it('adds a sentinel by polling if the event was missed', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     await resolver.master(within(20_000));
@@ -263,7 +263,7 @@ describe('sentinels are discovered', () => {
     await eventually(() => expect(states(resolver)).toContain(`${loopback}:${fourth.port} learnt connected`));
   });
 
-  it('and a failover is followed after all configured ones have been replaced', async () => {
+  it('lets the resolver follow a failover after all configured sentinels are replaced', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     const { calls, events } = new Recorder(resolver);
@@ -302,7 +302,7 @@ describe('sentinels are discovered', () => {
     await Promise.all(fresh.map((one) => one.close()));
   });
 
-  it('and removed once they are down and no sentinel lists them', async () => {
+  it('removes a discovered sentinel once it is down and no sentinel lists it', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses.slice(0, 1) });
     const { events } = new Recorder(resolver);
@@ -327,7 +327,7 @@ describe('sentinels are discovered', () => {
     expect(events.sentinel.at(-1)).toMatchObject({ address: addressOnly(gone), state: 'forgotten' });
   });
 
-  it('and configured ones are never removed', async () => {
+  it('never removes a configured sentinel', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     await resolver.master(within(20_000));

@@ -89,22 +89,22 @@ cases('the hold for a candidate that is not polled', [
 ]);
 
 test.each<[string, History, Partial<Settings>, string]>([
-  ['when the promotion is sent', chosen, {}, 'B'],
-  ['only once', [...chosen, [199, stage('s1', 'waiting', B)]], {}, '-'],
-  ['not if they wait for the announcement', chosen, { switchOn: 'announcement' }, '-'],
+  ['are opened when the promotion is sent', chosen, {}, 'B'],
+  ['are opened only once', [...chosen, [199, stage('s1', 'waiting', B)]], {}, '-'],
+  ['are not opened if they wait for the announcement', chosen, { switchOn: 'announcement' }, '-'],
   [
-    'not if the candidate may be demoted',
+    'are not opened if the candidate may be demoted',
     [...chosen, [150, reports('s2', A, 1, { undemoted: [B] })]],
     {},
     '-',
   ],
   [
-    'not in a coordinated failover, whose leader would close them',
+    'are not opened in a coordinated failover, whose leader would close them',
     [...chosen, [150, reports('s1', A, 1, { leading: true, isCoordinated: true })]],
     {},
     '-',
   ],
-])('connections for clients are opened %s', (_, history, settings, expected) => {
+])('connections for clients %s', (_, history, settings, expected) => {
   const before = runHistory(history, settings).end;
   const after = runHistory([...history, [200, stage('s1', 'waiting', B)]], settings).end;
   expect(letter(imminentMaster(before, after, 200))).toBe(expected);

@@ -211,7 +211,7 @@ cases('an unannounced promotion holds traffic', [
     actions: [...promotedChanges, '180 hold leader-lost', '1180 minority'],
   },
   {
-    title: "also if only the leader's report has shown it",
+    title: "even if only the leader's report has shown it",
     history: [...settled, [100, seenByLeader, isMaster(B)], [9000, tick]],
     actions: [start, '100 hold announced'],
   },

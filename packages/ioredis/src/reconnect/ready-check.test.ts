@@ -14,11 +14,15 @@ describe.each<[name: string, Library: new (options: { lazyConnect: true }) => ob
   test.each<[title: string, change: (client: Client) => unknown, checks: number]>([
     ['the ready check is repeated', () => {}, 2],
     [
-      'but not after its connection has closed',
+      'the ready check is not repeated after its connection has closed',
       ({ stream }) => Object.assign(stream, { writable: false }),
       1,
     ],
-    ['nor on the next connection', (client) => Object.assign(client, { stream: { writable: true } }), 1],
+    [
+      'the ready check is not repeated on the next connection',
+      (client) => Object.assign(client, { stream: { writable: true } }),
+      1,
+    ],
   ])('%s', (_title, change, checks) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
