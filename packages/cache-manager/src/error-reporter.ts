@@ -1,5 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
-import { warn, type WarningCode } from '../../core/src/process-warning.ts';
+import { warn, type WarningCode } from '@switchmaster/core/internal';
 import { clock } from './clock.ts';
 import { Failure } from './breaker/failure.ts';
 import { NotSentError } from './redis/request.ts';

@@ -1,6 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
-import { validate } from '@switchmaster/core/internal';
-import { warn } from '../../core/src/process-warning.ts';
+import { validate, warn } from '@switchmaster/core/internal';
 import type { StaleRange } from './journal/stale-range.ts';
 import { parseNamespace } from './layout/keys.ts';
 import { layouts, type Layout } from './layout/layout.ts';

@@ -2,7 +2,7 @@
 // `getMany()`, `getRaw()` and `has()` pass every rejection on. So the store has to know the Keyv that uses it.
 
 import { Keyv } from 'keyv';
-import { warn } from '../../core/src/process-warning.ts';
+import { warn } from '@switchmaster/core/internal';
 
 type OwnerListener = (keyv: Keyv) => void;
 

@@ -1,5 +1,5 @@
 import type { Keyv } from 'keyv';
-import { warn } from '../../core/src/process-warning.ts';
+import { warn } from '@switchmaster/core/internal';
 import type { ParsedStoreOptions } from './options.ts';
 
 const ttlIgnored =

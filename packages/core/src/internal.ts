@@ -25,6 +25,7 @@ export {
   type ServerEnvironment,
 } from './options/variables.ts';
 export { warnIgnored, warnIgnoredOnce } from './options/warnings.ts';
+export { warn, type WarningCode } from './process-warning.ts';
 /** Parsers for settings that arrive as strings, from environment variables, flags or a config file. */
 export * as parseSetting from './options/settings.ts';
 /** Option validators. Their error messages never contain a password. */

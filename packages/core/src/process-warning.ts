@@ -1,6 +1,3 @@
-// Other packages import this file by its path and bundle it, because they must also load beside an older core, which
-// would lack the export. It must therefore have no imports and no state.
-
 /** Applications filter by these codes, so they must not change. docs/troubleshooting.md describes each. */
 export type WarningCode =
   | 'SWITCHMASTER_CACHE_COMMAND_REJECTED'

@@ -1,4 +1,4 @@
-import { warn } from '../../core/src/process-warning.ts';
+import { warn } from '@switchmaster/core/internal';
 import type { Client, RedisClass } from './internals.ts';
 
 /**

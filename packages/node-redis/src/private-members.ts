@@ -1,5 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
-import { warn } from '../../core/src/process-warning.ts';
+import { warn } from '@switchmaster/core/internal';
 import { queueOf } from './internals.ts';
 import { isVersion6, type Client, type Library } from './library.ts';
 

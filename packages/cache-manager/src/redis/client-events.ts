@@ -1,4 +1,4 @@
-import { warn } from '../../../core/src/process-warning.ts';
+import { warn } from '@switchmaster/core/internal';
 
 /** Receives changes of a client's connection state. */
 export interface ConnectionListener {
