@@ -12,7 +12,7 @@ import { pauseOf, formatPause } from '../../temporary-settings/pause/state.ts';
 import { runSwitchover } from './run.ts';
 import { effectiveMaxPause, minPauseMs } from './pause.ts';
 import { decide, type Decision, type Plan, stop, type Stop } from './plan.ts';
-import { conclusion, planJson, planLines, progressLine, reportOf, stepLine } from './report.ts';
+import { conclusion, exitCodeFor, planJson, planLines, progressLine, reportOf, stepLine } from './report.ts';
 import { skippedDemotionHint } from './demotion.ts';
 import { isNewMasterDown } from './new-master-down.ts';
 import { findRenamed } from './renamed.ts';
@@ -170,8 +170,7 @@ async function execute(
     possibleLoss: switchover.progress.possibleLoss,
   };
   output.text(`\n${conclusion(report, output, finalState)}`);
-  if (report.verdict === 'switched') return exitCodes.ok;
-  return report.verdict === 'rolled-back' && signal.aborted ? exitCodes.interrupted : exitCodes.failed;
+  return exitCodeFor(report, signal.aborted);
 }
 
 function parseReplica(text: string): NodeAddress {

@@ -1,7 +1,7 @@
 import { createColors } from 'picocolors';
 import { expect, test } from 'vitest';
 import type { Output } from '../../terminal/output.ts';
-import { conclusion } from './report.ts';
+import { conclusion, exitCodeFor } from './report.ts';
 import type { Verdict } from './state-machine.ts';
 
 const output = { colors: createColors(false) } as Output;
@@ -47,4 +47,13 @@ test('an undone promotion warns of lost writes', () => {
   const steps = [{ action: 'take-back', outcome: 'done', detail: '', tookMs: 1 }] as const;
   const text = conclusion({ verdict: 'rolled-back', from: 'a:1', to: 'b:2', pausedMs: 5, steps }, output);
   expect(text).toMatch(/may be lost\. Rolled back/);
+});
+
+test.each([
+  ['call-off', 130],
+  ['take-back', 1],
+] as const)('after Ctrl-C, a rollback with the step %s exits with %i', (action, expected) => {
+  const steps = [{ action, outcome: 'done', detail: '', tookMs: 1 }] as const;
+  const report = { verdict: 'rolled-back', from: 'a:1', to: 'b:2', pausedMs: 5, steps } as const;
+  expect(exitCodeFor(report, true)).toBe(expected);
 });

@@ -1,4 +1,5 @@
 import { formatAddress, parseAddress } from '@switchmaster/core';
+import { type ExitCode, exitCodes } from '../../terminal/exit-code.ts';
 import type { Output } from '../../terminal/output.ts';
 import { quote } from '../../terminal/quote.ts';
 import { bulletList } from '../../terminal/wrap.ts';
@@ -31,6 +32,12 @@ export function reportOf(
     pausedMs: pausedAt === undefined || endedAt === undefined ? undefined : Math.round(endedAt - pausedAt),
     steps,
   };
+}
+
+export function exitCodeFor(report: Report, isInterrupted: boolean): ExitCode {
+  if (report.verdict === 'switched') return exitCodes.ok;
+  const isUnchanged = report.verdict === 'rolled-back' && lossByRollback(report) === undefined;
+  return isUnchanged && isInterrupted ? exitCodes.interrupted : exitCodes.failed;
 }
 
 /** The plan as `--dry-run --json` prints it, with the released keys. */
