@@ -37,7 +37,7 @@ test.each<[string, ttl: string | undefined, warnings: number, Wrap]>([
   for (const key of ['a', 'b']) await cache.set(key, 'value');
   expect(send.mock.calls.map(([command]) => command[4])).toEqual([ttl, ttl]);
   expect(warnings).toEqual(
-    Array(count).fill(expect.stringMatching(/`ttlMs` is ignored.*Set `ttl` on the Keyv/)),
+    Array(count).fill(expect.stringMatching(/`ttlMs` is ignored.*set `ttl` on the Keyv/)),
   );
 });
 

@@ -4,7 +4,7 @@ import type { ParsedStoreOptions } from './options.ts';
 
 const ttlIgnored =
   "The store's `ttlMs` is ignored under Keyv 6 or a second copy of Keyv 5, so entries without a TTL never expire. " +
-  'Set `ttl` on the Keyv instead.';
+  'Remove it, and set `ttl` on the Keyv.';
 
 const readsNotCached =
   "The store's `memory` serves only the entries that this store has written, because it cannot read the expiry of a custom " +

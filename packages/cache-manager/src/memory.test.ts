@@ -79,3 +79,9 @@ describe('Memory', () => {
     expect(held()).toEqual(['b']);
   });
 });
+
+it('accepts a Buffer from a custom serializer', () => {
+  const memory = new Memory({ maxEntries: 1, maxBytes: 1000, ttlMs: 1000, staleIfErrorMs: 0 });
+  memory.written('key', Buffer.from('{"value":1}') as never, 0, 500);
+  expect(memory.expiresAt('key')).toBe(500);
+});

@@ -32,5 +32,6 @@ export function writeEntry(value: unknown, expires: number | undefined): string 
 export function visibleExpiry(text: string): number | undefined {
   const [, expires] = /"expires":([\d.]+)\}$/.exec(text.slice(-40)) ?? [];
   if (expires !== undefined) return Number(expires);
-  return text.startsWith('{"value":') || text === '{}' ? Infinity : undefined;
+  // Despite Keyv's types, a custom serializer can return a Buffer, which has no `startsWith()`.
+  return /^\{("value":|\}$)/.test(text) ? Infinity : undefined;
 }
