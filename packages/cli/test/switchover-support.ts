@@ -1,6 +1,6 @@
 import { createRedis } from '@switchmaster/ioredis';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
-import { type Cluster, type ClusterNode, Writer, type WriterStats } from '@switchmaster/testing';
+import { type Cluster, type ClusterNode, eventually, Writer, type WriterStats } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { createSentinel } from 'redis';
 import type { Context } from '../src/terminal/context.ts';
@@ -125,6 +125,18 @@ export async function setInfoPeriod(
 /** Makes the sentinels poll `INFO` often, so that they see new priorities quickly. */
 export async function pollOften(cluster: Cluster): Promise<void> {
   await setInfoPeriod(cluster.sentinelHandles, 'INFO-PERIOD', 500);
+}
+
+/**
+ * Waits until the sentinel at `index` is connected to all replicas. That takes up to a second after a failover or a
+ * change of its credentials. Until then, a switchover chooses another leader.
+ */
+export async function awaitReconnection(cluster: Cluster, index: number): Promise<void> {
+  const isConnected = async (): Promise<boolean> => {
+    const rows = (await cluster.sentinelCommand(index, 'SENTINEL', 'REPLICAS', cluster.name)) as string[][];
+    return rows.every((row) => row[row.indexOf('flags') + 1] === 'slave');
+  };
+  await eventually(isConnected, { what: `sentinel ${index} to reconnect to the replicas` });
 }
 
 /** What `--json` prints. */

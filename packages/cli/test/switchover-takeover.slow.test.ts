@@ -2,7 +2,7 @@ import { describe } from '@switchmaster/test-support/loopbacks';
 import { type Cluster, type ClusterSentinel, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { assertNoLeaks } from './doctor-support.ts';
-import { cli, flagsOf, Load } from './switchover-support.ts';
+import { awaitReconnection, cli, flagsOf, Load } from './switchover-support.ts';
 
 assertNoLeaks();
 
@@ -55,6 +55,7 @@ describe('another sentinel takes over, and no write is lost, if the leader', () 
     });
     const leader = leaderOf(cluster);
     await leader.command('SENTINEL', 'SET', cluster.name, 'auth-user', 'leader', 'auth-pass', 'secret');
+    await awaitReconnection(cluster, 0);
     using load = await Load.start(cluster, 'switchmaster-ioredis', { perSecond: 100 });
     // This has the effect of a link that is cut at the promotion, but does not depend on timing.
     const setRule = (rule: string): Promise<unknown> =>
