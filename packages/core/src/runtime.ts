@@ -1,4 +1,7 @@
-export const isBun: boolean = 'bun' in process.versions;
-
 /** `false` on Bun and Deno, which only emulate the event loop and the sockets of Node.js. */
-export const isNode: boolean = !('deno' in process.versions) && !isBun;
+export const isNode: boolean = !('deno' in process.versions) && !('bun' in process.versions);
+
+/** Bun 1.3 sends no reset, and a TCP socket that TLS wraps keeps its process alive. Bun 1.5 behaves like Node.js. */
+export function canResetTls(): boolean {
+  return !/^1\.[0-4]\./.test(process.versions['bun'] ?? '');
+}

@@ -8,7 +8,7 @@ import {
   startCluster,
   startFakeNode,
 } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createSentinelSet, createServers, ReplyError } from '../src/index.ts';
 import { at, assertNoLeaks, startServer, within } from './support.ts';
 
@@ -98,17 +98,27 @@ it.each(['sentinel', 'node'] as const)(
   },
 );
 
-it('a TLS connection is reset after a timeout too', async () => {
-  const errors: unknown[] = [];
+it.each([
+  ['Node.js', 'ECONNRESET', {}],
+  ['Bun 1.5', 'ECONNRESET', { bun: '1.5.0' }],
+  ['Bun 1.10', 'ECONNRESET', { bun: '1.10.0' }],
+  ['Bun 1.3', 'FIN', { bun: '1.3.11' }],
+])('with the version of %s, a timeout ends a TLS connection with %s', async (_, expected, versions) => {
+  Object.assign(process.versions, versions);
+  onTestFinished(() => void delete process.versions['bun']);
+  const events: unknown[] = [];
   await using silent = await startServer((socket) => {
-    new TLSSocket(socket, { isServer: true, ...tls }).on('error', (error) => errors.push(error)).resume();
+    new TLSSocket(socket, { isServer: true, ...tls })
+      .on('error', ({ code }: NodeJS.ErrnoException) => events.push(code))
+      .on('end', () => events.push('FIN'))
+      .resume();
   });
   const { host, port } = silent;
   const node = { tls: { ca: tls.ca, servername: 'localhost' } };
   const servers = createServers({ name: 'm', sentinels: [{ host, port }], node, ...shortCommandTimeout });
   using connection = await servers.connect('node', { host, port });
   await expect(connection.request('PING')).rejects.toMatchObject({ code: 'TIMED_OUT' });
-  await eventually(() => expect(errors).toMatchObject([{ code: 'ECONNRESET' }]));
+  await eventually(() => expect(events).toEqual([expected]));
 });
 
 it('the commands of one tick share a TLS record, so that a reset cannot split a transaction', async () => {
