@@ -7,6 +7,7 @@ import { closedAddress } from '@switchmaster/test-support/closed-port';
 import {
   type Cluster,
   connectRedis,
+  eventually,
   type RedisClient,
   selfSignedCertificate,
   startCluster,
@@ -118,12 +119,16 @@ it('clients authenticate themselves, with TLS on both sides, and keep their iden
   using trusted = await connectRedis(portOf(lending.address));
   using client = await connectRedis({ ...address, password: nodePassword });
   await expect(anonymous.command('GET', 'a')).rejects.toThrow('NOAUTH');
-  await trusted.command('SET', 'a', 1);
+  // After an event-loop stall, the proxy may close a client that wrote just before the failover.
+  expect(await trusted.command('GET', 'a')).toBeNull();
   await client.command('CLIENT', 'SETNAME', 'me');
 
   const old = await cluster.master();
   await cluster.failover();
-  await cluster.masterAfter(old);
+  const { port } = await cluster.masterAfter(old);
+  for (const one of [trusted, client])
+    await eventually(async () => expect(await one.command('INFO', 'server')).toContain(`tcp_port:${port}`));
+  await trusted.command('SET', 'a', 1);
   await expect(anonymous.command('GET', 'a')).rejects.toThrow('NOAUTH');
   expect([await trusted.command('GET', 'a'), await client.command('GET', 'a')]).toEqual(['1', '1']);
   expect(await client.command('CLIENT', 'GETNAME')).toBe('me');
