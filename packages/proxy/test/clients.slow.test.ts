@@ -7,8 +7,8 @@ import { closedAddress } from '@switchmaster/test-support/closed-port';
 import {
   type Cluster,
   connectRedis,
-  eventually,
   type RedisClient,
+  retryOnStall,
   selfSignedCertificate,
   startCluster,
   until,
@@ -101,38 +101,41 @@ it('without a master, the error names the reason, or maxHeldBytes if that is exc
   expect(proxy.stats).toMatchObject({ refused: 2, heldBytes: 0 });
 });
 
-it('clients authenticate themselves, with TLS on both sides, and keep their identity after a failover', async () => {
-  const { key, cert } = selfSignedCertificate();
-  const nodePassword = 'secret';
-  await using cluster = await startCluster({ nodePassword, tls: { key, cert, ca: cert } });
-  const tls = { ca: cert, checkServerIdentity: () => undefined };
-  const sentinels = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join(',');
-  const source = {
-    sentinels: `redis+sentinel://:${nodePassword}@${sentinels}/${cluster.name}`,
-    sentinel: { tls },
-    node: { tls },
-  };
-  await using proxy = await createProxy(source, { listen: 0, replicas: 0, tls: { key, cert } });
-  await using lending = await createProxy(source, { listen: 0, lendCredentials: true });
-  const address = { ...portOf(proxy.address), ca: cert };
-  using anonymous = await connectRedis(address);
-  using trusted = await connectRedis(portOf(lending.address));
-  using client = await connectRedis({ ...address, password: nodePassword });
-  await expect(anonymous.command('GET', 'a')).rejects.toThrow('NOAUTH');
-  // After an event-loop stall, the proxy may close a client that wrote just before the failover.
-  expect(await trusted.command('GET', 'a')).toBeNull();
-  await client.command('CLIENT', 'SETNAME', 'me');
+it('clients authenticate themselves, with TLS on both sides, and keep their identity after a failover', () =>
+  retryIfClosed(async () => {
+    const { key, cert } = selfSignedCertificate();
+    const nodePassword = 'secret';
+    await using cluster = await startCluster({ nodePassword, tls: { key, cert, ca: cert } });
+    const tls = { ca: cert, checkServerIdentity: () => undefined };
+    const sentinels = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join(',');
+    const source = {
+      sentinels: `redis+sentinel://:${nodePassword}@${sentinels}/${cluster.name}`,
+      sentinel: { tls },
+      node: { tls },
+    };
+    await using proxy = await createProxy(source, { listen: 0, replicas: 0, tls: { key, cert } });
+    await using lending = await createProxy(source, { listen: 0, lendCredentials: true });
+    const address = { ...portOf(proxy.address), ca: cert };
+    using anonymous = await connectRedis(address);
+    using trusted = await connectRedis(portOf(lending.address));
+    using client = await connectRedis({ ...address, password: nodePassword });
+    await expect(anonymous.command('GET', 'a')).rejects.toThrow('NOAUTH');
+    await trusted.command('SET', 'a', 1);
+    await client.command('CLIENT', 'SETNAME', 'me');
 
-  const old = await cluster.master();
-  await cluster.failover();
-  const { port } = await cluster.masterAfter(old);
-  for (const one of [trusted, client])
-    await eventually(async () => expect(await one.command('INFO', 'server')).toContain(`tcp_port:${port}`));
-  await trusted.command('SET', 'a', 1);
-  await expect(anonymous.command('GET', 'a')).rejects.toThrow('NOAUTH');
-  expect([await trusted.command('GET', 'a'), await client.command('GET', 'a')]).toEqual(['1', '1']);
-  expect(await client.command('CLIENT', 'GETNAME')).toBe('me');
-});
+    const old = await cluster.master();
+    await cluster.failover();
+    const master = await cluster.masterAfter(old);
+    expect.soft(await master.command('GET', 'a')).toBe('1');
+    for (const one of [trusted, client])
+      await until(
+        async () =>
+          !one.open || ((await one.command('INFO', 'server')) as string).includes(`tcp_port:${master.port}`),
+      );
+    await expect(anonymous.command('GET', 'a')).rejects.toThrow('NOAUTH');
+    expect([await trusted.command('GET', 'a'), await client.command('GET', 'a')]).toEqual(['1', '1']);
+    expect(await client.command('CLIENT', 'GETNAME')).toBe('me');
+  }));
 
 it('a crash closes the connections, and new ones wait for the new master', async () => {
   await using cluster = await startCluster({ replicas: 1 });
@@ -148,6 +151,11 @@ it('a crash closes the connections, and new ones wait for the new master', async
   expect([await next?.command('GET', 'a'), proxy.stats.cut]).toEqual(['1', 1]);
   next?.close();
 });
+
+/** After an event-loop stall, the proxy closes a client if it cannot prove that the new master has its last write. */
+function retryIfClosed(run: () => Promise<void>): Promise<void> {
+  return retryOnStall(run, { shouldRetry: (error) => String(error).includes('closed the connection') });
+}
 
 /** Sends `text`. Returns the first chunk of a successful reply, or else everything until the proxy closes the socket. */
 async function exchange(socket: ReturnType<typeof connect>, text: string): Promise<string> {
