@@ -126,6 +126,21 @@ describe.concurrent('a demotion without a reply', () => {
   });
 });
 
+it('keeps the offset at the demotion if CONFIG REWRITE gets no reply', async () => {
+  await using fakes = await startFakes();
+  const { master } = fakes;
+  for (const command of ['multi', 'replicaof', 'client kill']) master.reply(command, ok);
+  master.reply('exec', '*1\r\n*3\r\n+master\r\n:100\r\n*0\r\n');
+  master.reply('config rewrite', () => {
+    master.role = 'replica';
+    master.dropConnections();
+    return '';
+  });
+  await demote(fakes.context);
+  expect(commandsOf(master, 'CONFIG REWRITE')).toHaveLength(1);
+  expect(fakes.progress.offsetAtDemotion).toBe(100n);
+});
+
 describe.concurrent('after a promotion', () => {
   const paused = { offset: 100n, demotedAt: 1, pausedUntil: 2 };
   const extendedLate = { demotedAt: 1, pausedUntil: 2 };
@@ -134,7 +149,7 @@ describe.concurrent('after a promotion', () => {
   const unproven = 'is not known to have stayed paused';
 
   it.each<[string, Partial<Progress>]>([
-    ['the old master stayed paused', { ...paused, replacedPingPeriod: 10 }],
+    ['the old master stayed paused', { ...complete, replacedPingPeriod: 10 }],
     ['a ping advanced the offset during the pause', { ...paused, offsetAtDemotion: 114n }],
     ['a late extension let nothing through', { ...extendedLate, offsetAtDemotion: 100n }],
     ['a late demotion let nothing through', { ...demotedLate, offsetAtDemotion: 100n }],
@@ -153,8 +168,9 @@ describe.concurrent('after a promotion', () => {
       unproven,
     ],
     ['the offset advanced by too many pings', { ...paused, offsetAtDemotion: 128n }, unproven],
-    ['the extension was late', extendedLate, unproven],
-    ['the demotion was late', demotedLate, unproven],
+    ['the offset at the demotion is unknown', paused, unproven],
+    ['the extension was late', { ...extendedLate, offsetAtDemotion: 114n }, unproven],
+    ['the demotion was late', { ...demotedLate, offsetAtDemotion: 114n }, unproven],
     ['the new master lacks one byte', { ...demotedLate, offsetAtDemotion: 101n }, unproven],
     [
       'the offset advanced although pings were suspended',
@@ -193,7 +209,7 @@ describe.concurrent('after a promotion', () => {
 
   it('the pause proves nothing about a node whose catch-up was not checked', async () => {
     await using fakes = await startFakes();
-    Object.assign(fakes.progress, paused);
+    Object.assign(fakes.progress, paused, { offsetAtDemotion: 114n });
     fakes.context.replaceCandidate(fakes.candidate);
     expect(await findPossibleLoss(fakes.context)).toContain('may have been ahead');
   });

@@ -16,7 +16,7 @@ test('a running full synchronization passes the verification, but hides no other
   };
   const limits = { ...defaultLimits, maxPauseMs: 5000, verifyMs: 100 };
   using context = new SwitchoverContext(createServers({ name, sentinels, ...longTimeouts }), plan, limits);
-  Object.assign(context.progress, { offset: 0n, demotedAt: 1, pausedUntil: 2 });
+  Object.assign(context.progress, { offset: 0n, offsetAtDemotion: 0n, demotedAt: 1, pausedUntil: 2 });
   await candidate.command('CONFIG', 'SET', 'repl-diskless-sync', 'yes');
   await candidate.command('CONFIG', 'SET', 'repl-diskless-sync-delay', 60);
   const startFullSync = async (): Promise<void> => {

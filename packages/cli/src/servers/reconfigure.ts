@@ -11,7 +11,7 @@ export const killClients: readonly string[][] = ['normal', 'pubsub'].map((type) 
 /**
  * Turns a master into a replica and disconnects its clients, so paused writes are never acknowledged and clients query
  * the sentinels again. The commands run in one transaction, as they do when Sentinel sends them: a client blocked in
- * `BLPOP` then sees a closed connection instead of `-UNBLOCKED`.
+ * `BLPOP` then sees a closed connection instead of `-UNBLOCKED`. Call `rewriteConfig()` to persist the new role.
  *
  * @param queries Run first in the same transaction, whose replies are returned.
  */
@@ -20,9 +20,7 @@ export async function demoteAndKillClients(
   { host, port }: NodeAddress,
   ...queries: readonly (readonly string[])[]
 ): Promise<readonly Reply[]> {
-  const replies = await connection.transaction(...queries, ['REPLICAOF', host, port], ...killClients);
-  await rewriteConfig(connection);
-  return replies;
+  return await connection.transaction(...queries, ['REPLICAOF', host, port], ...killClients);
 }
 
 /** Persists the role and the settings. It is not an error if the node has no config file or the ACL forbids it. */

@@ -32,7 +32,7 @@ export async function applyFix(servers: Servers, name: string, fix: Fix): Promis
   switch (fix.kind) {
     case 'demote':
       await demoteAndKillClients(connection, fix.master);
-      return;
+      return await rewriteConfig(connection);
     case 'priority':
     case 'ping-period':
       await connection.request('CONFIG', 'SET', settingNames[fix.kind], fix.original);

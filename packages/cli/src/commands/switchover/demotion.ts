@@ -7,7 +7,7 @@ import type { SwitchoverContext } from './context.ts';
 import { FatalError, pollUntil } from '../../servers/poll.ts';
 import { assertHasEveryWrite, backupHint } from './unplanned-promotion.ts';
 import { withoutPeriod } from '../../terminal/format.ts';
-import { demoteAndKillClients, killClients } from '../../servers/reconfigure.ts';
+import { demoteAndKillClients, killClients, rewriteConfig } from '../../servers/reconfigure.ts';
 
 /**
  * A switchmaster client moves at the promotion. It needs about 100 ms to make sure that the paused master has not run its
@@ -37,6 +37,7 @@ async function sendDemotion({ master, candidate, progress }: SwitchoverContext):
   const [reply = null] = await demoteAndKillClients(master, candidate.address, ['ROLE']);
   const role = parseRole(reply, master.label);
   if (role.kind === 'master') progress.offsetAtDemotion = role.offset;
+  await rewriteConfig(master);
 }
 
 async function recordDemotion({ master, progress }: SwitchoverContext): Promise<void> {

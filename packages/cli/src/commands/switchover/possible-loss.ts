@@ -31,8 +31,10 @@ async function findCause(context: SwitchoverContext): Promise<string | undefined
 function hasStayedPaused(progress: Progress): boolean {
   const { offset, offsetAtDemotion, pausedAt = 0, pausedUntil = 0, demotedAt = Infinity } = progress;
   if (offset === undefined || demotedAt >= pausedUntil) return false;
-  // Another client can lift the pause. A paused master adds only pings to its offset, at most one per second.
-  const pings = Number((offsetAtDemotion ?? offset) - offset) / pingBytes;
+  // Another client can lift the pause, which only the offset shows.
+  if (offsetAtDemotion === undefined) return false;
+  // A paused master adds only pings to its offset, at most one per second.
+  const pings = Number(offsetAtDemotion - offset) / pingBytes;
   const maxPings = progress.replacedPingPeriod === undefined ? Math.ceil((demotedAt - pausedAt) / 1000) : 0;
   return Number.isInteger(pings) && pings <= maxPings;
 }
