@@ -1,8 +1,10 @@
 import { CacheTags } from '@cacheable/utils';
 import { SwitchmasterError } from '@switchmaster/core';
 import { Redis } from 'ioredis';
+import { Keyv } from 'keyv';
+import { Keyv as Keyv6 } from 'keyv6';
 import { describe, expect, it, vi } from 'vitest';
-import { createStore, type StoreOptions, type SwitchmasterStore } from '../src/index.ts';
+import { createStore, SwitchmasterStore, type StoreOptions } from '../src/index.ts';
 import { autoDisconnect, SingleMaster } from './single-master.ts';
 
 const master = new SingleMaster();
@@ -31,8 +33,59 @@ describe.each<[string, () => StoreOptions, string[]]>([
       expect([await store.get(counter), await tags.isKeyStale('page')]).toEqual([3, true]);
       await store.setMany([{ key: counter, value: 1, ttl: 600_000 }]);
       expect(await store.get(counter)).toBe(4);
-      expect(await master.node.command('PTTL', ...(await master.keys('*:tag:*')))).toBeGreaterThan(0);
+      expect(await master.node.command('PTTL', ...(await master.keys('*:tag:*')))).toBe(-1);
     }));
+});
+
+const ttlMs = 600_000;
+
+function bareStore(options?: StoreOptions): SwitchmasterStore {
+  return new SwitchmasterStore(master.options(options));
+}
+
+async function expiresInRedis(key: string): Promise<boolean> {
+  return (await master.node.command('PTTL', ...(await master.keys(`*${key}`)))) !== -1;
+}
+
+describe.each<[string, () => Keyv]>([
+  ['createStore()', () => createStore(master.options({ ttlMs }))],
+  ['a store with memory', () => createStore(master.options({ ttlMs, memory: true }))],
+  ["the layout 'json'", () => createStore(master.options({ ttlMs, layout: 'json' }))],
+  ['a bare store', () => new Keyv({ store: bareStore({ ttlMs }) })],
+  ['Keyv 5', () => new Keyv({ store: bareStore(), ttl: ttlMs + 0.5 })],
+  ['Keyv 6', () => new Keyv6({ store: bareStore({ layout: 'keyv' }), ttl: ttlMs }) as unknown as Keyv],
+])('the default TTL of %s', (_, open) => {
+  it.each(['set', 'setMany'])('applies to everything but a counter in %s()', async (method) => {
+    const keyv = autoDisconnect(open());
+    const entries = [
+      { key: counter, value: 1 },
+      { key: 'visits', value: 1 },
+      { key: '--cacheable--tags--:default:key:page', value: { tags: { product: 1 } } },
+      { key: `/search?q=${counter}s`, value: 'a page' },
+    ];
+    if (method === 'setMany') await keyv.setMany(entries);
+    else for (const { key, value } of entries) await keyv.set(key, value);
+
+    for (const { key, value } of entries) {
+      const expires = key !== counter;
+      const raw = await keyv.getRaw(key);
+      expect(raw?.value, key).toEqual(value);
+      expect([await expiresInRedis(key), raw?.expires !== undefined], key).toEqual([expires, expires]);
+    }
+  });
+});
+
+it('`ttlMs` does not apply to a counter that is written without a Keyv', async () => {
+  await autoDisconnect(bareStore({ ttlMs })).set(counter, '1');
+  expect(await expiresInRedis(counter)).toBe(false);
+});
+
+it('the next invalidation removes the TTL that another store has given a counter', async () => {
+  const entry = JSON.stringify({ value: 1, expires: Date.now() + ttlMs });
+  await master.node.command('SET', `cache::${counter}`, entry, 'PX', ttlMs);
+  const store = autoDisconnect(createStore(master.options({ ttlMs })));
+  await new CacheTags({ store }).invalidateTag('product');
+  expect([await store.getRaw(counter), await expiresInRedis(counter)]).toEqual([{ value: 2 }, false]);
 });
 
 it('a resent write does not lower a counter that another process has raised meanwhile', async () => {

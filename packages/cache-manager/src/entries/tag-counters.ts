@@ -37,15 +37,12 @@ export class TagCounters {
   }
 
   /** Not atomic: another process can write between the two commands. */
-  async #raiseWithoutScript(
-    [, name = '', value = '', ...expiry]: Command,
-    version: number,
-  ): Promise<unknown> {
+  async #raiseWithoutScript([, name = '', value = '']: Command, version: number): Promise<unknown> {
     const { connection, writeTimeoutMs } = this.#options;
     const reply = await connection.request(['GET', name], writeTimeoutMs);
     if (reply instanceof Failure) return reply;
     const stored = versionOf(asString(reply) ?? '') ?? -1;
     const raised = value.replace(/\d+/, String(Math.max(version, stored + 1)));
-    return await connection.request(['SET', name, raised, ...expiry], writeTimeoutMs);
+    return await connection.request(['SET', name, raised], writeTimeoutMs);
   }
 }

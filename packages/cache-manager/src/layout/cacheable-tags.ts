@@ -16,3 +16,9 @@ export function versionOf(stored: string): number | undefined {
   const [, digits] = /^(?:\{"value":)?(\d+)(?:[,}]|$)/.exec(stored) ?? [];
   return digits === undefined ? undefined : Number(digits);
 }
+
+/** Removes the expiry from a counter's Keyv entry. Keyv enforces it even if the key has no TTL in Redis. */
+export function withoutExpiry(counter: string): string {
+  const [, version] = /^\{"value":(\d+),"expires":[^,]+\}$/.exec(counter) ?? [];
+  return version === undefined ? counter : `{"value":${version}}`;
+}
