@@ -140,3 +140,19 @@ test('the `mapAddress` of kubernetes.md maps to the published port', async () =>
   const page = (await read('kubernetes')).replace('localhost:26381', 's1:26379');
   expect(await missingOutput(page, [{ host: sentinel.host, port: sentinel.port }])).toEqual([]);
 });
+
+test('the client of helm.md logs in to the sentinels and the master with the variable from the Secret', async () => {
+  const password = 'chart-secret';
+  await using own = await startCluster({
+    replicas: 0,
+    sentinels: 1,
+    nodePassword: password,
+    sentinelPassword: password,
+  });
+  const page = (await read('helm')).replace("['shop-redis:26379']", "['s1:26379']");
+  const [, variable = ''] = /- name: (\w+)\s+valueFrom:/.exec(page) ?? [];
+  vi.stubEnv(variable, password);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(await missingOutput(page, own.sentinels)).toEqual([]);
+  expect(await (await own.master()).command('GET', 'greeting')).toBe('hello');
+});

@@ -120,6 +120,26 @@ test('forRootAsync() reads its options from ConfigService', async () => {
   expect(await running.app.get<Redis>(getRedisToken(), inAnyModule).ping()).toBe('PONG');
 });
 
+test.each(['sentinel: { password }', 'optionsFromEnv()'])('the module with %s logs in', async (snippet) => {
+  const password = 'secret';
+  await using own = await startCluster({
+    replicas: 0,
+    sentinels: 1,
+    nodePassword: password,
+    sentinelPassword: password,
+  });
+  vi.stubEnv('REDIS_SENTINEL_NAME', own.name);
+  vi.stubEnv('REDIS_SENTINELS', own.sentinels.map(({ host, port }) => `${host}:${port}`).join(','));
+  vi.stubEnv('REDIS_SENTINEL_PASSWORD', password);
+  vi.stubEnv('REDIS_PASSWORD', password);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { exports } = await run(snippet, 'export { AppModule };', (code) =>
+    withSentinels(code, own.sentinels),
+  );
+  await using running = await start([exports['AppModule'] as Type]);
+  expect(await running.app.get<Redis>(getRedisToken(), inAnyModule).ping()).toBe('PONG');
+});
+
 @Controller()
 class Hello {
   @Get()
