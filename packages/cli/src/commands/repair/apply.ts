@@ -1,10 +1,13 @@
-import { formatAddress, type Servers } from '@switchmaster/core';
+import { formatAddress, type NodeAddress, ReplyError, type Servers } from '@switchmaster/core';
 import { endPause } from '../../temporary-settings/pause/apply.ts';
 import { setDownAfter } from '../../temporary-settings/down-after.ts';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import { demoteAndKillClients, rewriteConfig } from '../../servers/reconfigure.ts';
 import { temporaryDownAfterMs } from '../../temporary-settings/encoding.ts';
 import { type Fix, settingNames } from '../../temporary-settings/fixes.ts';
+
+/** The write pause of a demotion expires after this time, in case this process cannot lift it. */
+const pauseMs = 3000;
 
 /** Describes a fix in the imperative, for the plan. */
 export function describeFix(fix: Fix): string {
@@ -31,7 +34,7 @@ export async function applyFix(servers: Servers, name: string, fix: Fix): Promis
   );
   switch (fix.kind) {
     case 'demote':
-      await demoteAndKillClients(connection, fix.master);
+      await demote(connection, fix.master);
       return await rewriteConfig(connection);
     case 'priority':
     case 'ping-period':
@@ -52,6 +55,22 @@ export async function applyFix(servers: Servers, name: string, fix: Fix): Promis
         isMasterUp,
       );
       if (failure !== undefined) throw new Error(failure);
+    }
+  }
+}
+
+/** Above `maxmemory`, Redis 6.2 and 7.0 reject every command in a transaction, unless writes are paused. */
+async function demote(node: ReconnectingConnection, master: NodeAddress): Promise<void> {
+  try {
+    await demoteAndKillClients(node, master);
+  } catch (error) {
+    const isFull = error instanceof ReplyError && error.code === 'OOM';
+    if (!isFull) throw error;
+    await node.request('CLIENT', 'PAUSE', pauseMs, 'WRITE').catch(() => Promise.reject(error));
+    try {
+      await demoteAndKillClients(node, master);
+    } finally {
+      await node.request('CLIENT', 'UNPAUSE').catch(() => {});
     }
   }
 }
