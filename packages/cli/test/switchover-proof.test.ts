@@ -3,8 +3,9 @@ import { type FakeNode, startFakeNode } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { defaultLimits, type Progress, SwitchoverContext } from '../src/commands/switchover/context.ts';
 import { demote } from '../src/commands/switchover/demotion.ts';
-import { catchUp, extendPause, pause } from '../src/commands/switchover/pause.ts';
+import { catchUp, extendPause, pause, resume } from '../src/commands/switchover/pause.ts';
 import { findPossibleLoss } from '../src/commands/switchover/possible-loss.ts';
+import { reportOf } from '../src/commands/switchover/report.ts';
 import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
 
 assertNoLeaks();
@@ -70,6 +71,23 @@ describe.concurrent('the write pause', () => {
     Object.assign(fakes.progress, { offset: 100n, pausedUntil: performance.now() + leftMs });
     await extendPause(fakes.context);
     expect(fakes.progress.offset).toBe(offset);
+  });
+
+  it.each([
+    ['is neither lifted nor reported if the master rejects it', false],
+    ['is lifted and reported if its reply is lost', true],
+  ])('%s', async (_, isReplyLost) => {
+    await using fakes = await startFakes();
+    const { master, context, progress } = fakes;
+    master.reply('client unpause', ok);
+    master.reply('client pause', () => {
+      if (isReplyLost) master.dropConnections();
+      return '-NOPERM denied\r\n';
+    });
+    await expect(pause(context)).rejects.toThrow(isReplyLost ? context.master.label : 'NOPERM');
+    await resume(context);
+    expect(commandsOf(master, 'CLIENT UNPAUSE')).toHaveLength(isReplyLost ? 1 : 0);
+    expect(reportOf(context.plan, progress, []).pausedMs).toBeTypeOf(isReplyLost ? 'number' : 'undefined');
   });
 
   it('does not count an extension that is not confirmed', async () => {

@@ -120,7 +120,8 @@ async function preflight(
     findRenamed(servers, decision.plan),
     findMissingPermissions(servers, decision.plan),
   ]);
-  const reasons = [...renamed, ...forbidden];
+  // Both checks can find a renamed command.
+  const reasons = [...new Set([...renamed, ...forbidden])];
   return reasons.length > 0 ? stop(reasons) : decision;
 }
 

@@ -1,3 +1,4 @@
+import { ReplyError } from '@switchmaster/core';
 import { isSameAddress } from './capabilities.ts';
 import { acquireLock } from '../../servers/switchover-lock.ts';
 import { suspendPings } from './pings.ts';
@@ -53,7 +54,11 @@ export async function pause(context: SwitchoverContext): Promise<string> {
   context.progress.masterRunId = await queryRunId(context.master);
   // Recorded first, because the pause may take effect even if the reply never arrives.
   context.progress.pausedAt = performance.now();
-  await pauseFor(context, firstLeaseMs(context));
+  await pauseFor(context, firstLeaseMs(context)).catch((error: unknown) => {
+    // An error reply proves that the pause never began.
+    if (error instanceof ReplyError) delete context.progress.pausedAt;
+    throw error;
+  });
   return `writes are paused on ${context.master.label}`;
 }
 

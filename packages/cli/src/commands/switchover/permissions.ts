@@ -1,8 +1,9 @@
-import { ReplyError, type Servers } from '@switchmaster/core';
+import { type NodeAddress, ReplyError, type Servers } from '@switchmaster/core';
 import { sentinelUsers } from '../../snapshot/client-list.ts';
 import { clientRows, toStrings } from '../../servers/replies.ts';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import type { Plan } from './plan.ts';
+import { describeRenamed } from './renamed.ts';
 
 type Command = readonly [string, ...string[]];
 
@@ -28,36 +29,34 @@ const sentinelCommands: readonly Command[] = [
   ['CLIENT', 'UNPAUSE'],
 ];
 
-/**
- * Uses `ACL DRYRUN` to find commands that our user or the sentinels' user may not run. Finds nothing if `ACL
- * DRYRUN` is forbidden or unknown (before Redis 7.0); a rejected command then rolls the switchover back.
- */
-export async function findMissingPermissions(
-  servers: Servers,
-  { master, preferences, coordinated }: Plan,
-): Promise<string[]> {
-  const required = [
-    {
-      address: master,
-      commands: [...masterCommands, ...(coordinated ? coordinationCommands : [])],
-      coordinated,
-    },
-    ...preferences.map(({ address }) => ({ address, commands: replicaCommands, coordinated: false })),
-  ];
-  const found = await Promise.all(
-    required.map(async ({ address, commands, coordinated: alsoSentinels }) => {
-      using connection = new ReconnectingConnection(servers, 'node', address);
-      return await forbiddenAt(connection, commands, alsoSentinels);
-    }),
-  );
+/** Finds commands that our user or the sentinels' user may not run. */
+export async function findMissingPermissions(servers: Servers, plan: Plan): Promise<string[]> {
+  const found = await Promise.all([
+    checkMaster(servers, plan),
+    ...plan.preferences.map(({ address }) => checkReplica(servers, address)),
+  ]);
   return found.flat();
 }
 
-async function forbiddenAt(
+async function checkMaster(servers: Servers, { master, candidate, coordinated }: Plan): Promise<string[]> {
+  using connection = new ReconnectingConnection(servers, 'node', master);
+  const commands = [...masterCommands, ...(coordinated ? coordinationCommands : [])];
+  const forbidden = await dryRun(connection, commands, coordinated);
+  // In a coordinated failover, the master demotes itself.
+  return forbidden ?? (coordinated ? [] : await probeDemotion(connection, candidate));
+}
+
+async function checkReplica(servers: Servers, address: NodeAddress): Promise<string[]> {
+  using connection = new ReconnectingConnection(servers, 'node', address);
+  return (await dryRun(connection, replicaCommands, false)) ?? [];
+}
+
+/** Returns `undefined` if `ACL DRYRUN` gives no result: it is forbidden or unknown (before Redis 7.0), or a command is renamed. */
+async function dryRun(
   connection: ReconnectingConnection,
   commands: readonly Command[],
   alsoSentinels: boolean,
-): Promise<string[]> {
+): Promise<string[] | undefined> {
   const forbidden: string[] = [];
   const check = async (user: string, userLabel: string, command: Command): Promise<void> => {
     const reply = await connection.request('ACL', 'DRYRUN', user, ...command);
@@ -74,8 +73,33 @@ async function forbiddenAt(
       for (const command of sentinelCommands) await check(user, "the sentinels' user", command);
   } catch (error) {
     if (!(error instanceof ReplyError)) throw error;
+    if (forbidden.length === 0) return undefined;
   }
   return forbidden;
+}
+
+/**
+ * Tries the commands of the demotion, which comes too late for a rollback. Redis checks a permission before the
+ * arguments, so an invalid port, an invalid client type and an empty transaction test it without changing anything.
+ */
+async function probeDemotion(master: ReconnectingConnection, candidate: NodeAddress): Promise<string[]> {
+  const probes: readonly Command[] = [
+    ['REPLICAOF', candidate.host, 'invalid'],
+    ['CLIENT', 'KILL', 'TYPE', 'invalid'],
+    ['MULTI'],
+    ['EXEC'],
+  ];
+  const reasons: string[] = [];
+  for (const command of probes) {
+    await master.request(...command).catch((error: unknown) => {
+      if (!(error instanceof ReplyError)) throw error;
+      // A denied `EXEC` has the code `EXECABORT`, and names `NOPERM` as its cause.
+      if (error.message.includes('NOPERM'))
+        reasons.push(`the user lacks the ACL permission for ${commandName(command)} on ${master.label}`);
+      if (error.message.includes('unknown command')) reasons.push(describeRenamed(master.label, command[0]));
+    });
+  }
+  return reasons;
 }
 
 function commandName([name, second]: Command): string {

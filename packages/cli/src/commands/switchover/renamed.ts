@@ -16,13 +16,14 @@ export async function findRenamed(
     needs.map(async ({ address, commands }) => {
       using connection = new ReconnectingConnection(servers, 'node', address);
       const unknown = await unknownAt(connection, commands);
-      return unknown.map(
-        (command) =>
-          `${connection.label} does not accept ${command}: it is renamed or disabled by rename-command`,
-      );
+      return unknown.map((command) => describeRenamed(connection.label, command));
     }),
   );
   return found.flat();
+}
+
+export function describeRenamed(node: string, command: string): string {
+  return `${node} does not accept ${command}: it is renamed or disabled by rename-command`;
 }
 
 async function unknownAt(
@@ -33,7 +34,7 @@ async function unknownAt(
     const known = await connection.request('COMMAND', 'INFO', ...commands);
     return Array.isArray(known) ? commands.filter((_, i) => known[i] === null) : [];
   } catch (error) {
-    // If `COMMAND` is not allowed, a missing command fails later and the switchover is rolled back.
+    // If `COMMAND` is not allowed, `findMissingPermissions()` or a later step finds a missing command.
     if (error instanceof ReplyError) return [];
     throw error;
   }
