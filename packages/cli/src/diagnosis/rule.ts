@@ -1,4 +1,5 @@
 import type { Advice } from './advice.ts';
+import type { Evidence } from './evidence.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
 
 /**
@@ -29,5 +30,12 @@ export interface Rule {
   readonly name: string;
   /** What it detects, for `--help`. */
   readonly summary: string;
+  /** What the check needs, besides a sentinel that reports the master. Without it, an empty result proves nothing. */
+  readonly evidence: readonly Evidence[];
+  /**
+   * Whether a finding of severity `problem` stops a switchover unless `--force` is passed. Set it if the fault would
+   * break a failover, or cause an outage after it.
+   */
+  readonly blocksSwitchover: boolean;
   check(snapshot: Snapshot): readonly Finding[];
 }

@@ -13,7 +13,7 @@ import { rules } from './rules/index.ts';
 import { runRules } from './run-rules.ts';
 import { unlistedReplicaHint } from './sentinel-reset.ts';
 import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../snapshot/snapshot.ts';
-import { requiredEvidence, requiringEvidence } from './unchecked.ts';
+import { requiringEvidence } from './unchecked.ts';
 
 const named = rules.map(requiringEvidence);
 const everyNode = (change: Partial<NodeSnapshot>): Partial<Snapshot> =>
@@ -26,10 +26,6 @@ const dead = { ...withoutInfo, failure: unreachable };
 const onlyMaster = { nodes: healthySnapshot().nodes.slice(0, 1) };
 const denying = (command: string) => everySentinel({ deniedCommands: [command] });
 const markedDown = (ip: string) => replicaRow(ip, { flags: 's_down,slave' });
-
-test('every rule states what it needs', () => {
-  expect(Object.keys(requiredEvidence)).toEqual(rules.map(({ name }) => name));
-});
 
 test('a healthy deployment passes every named rule', () => {
   expect(runRules(healthySnapshot(), named)).toEqual([]);

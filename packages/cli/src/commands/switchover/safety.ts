@@ -1,28 +1,8 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { rules } from '../../diagnosis/rules/index.ts';
 import { nodeSettings } from '../../diagnosis/rules/node-settings.ts';
 import { type Diagnosis, runRules } from '../../diagnosis/run-rules.ts';
 import type { Snapshot } from '../../snapshot/snapshot.ts';
-
-/** The doctor rules whose problems would break a failover, or cause an outage after it. */
-const blockingRules: ReadonlySet<string> = new Set([
-  'stuck-failover',
-  'stale-master',
-  'master-address',
-  'node-down',
-  'false-alarm',
-  'no-replica',
-  'replica-link',
-  'replica-priority',
-  'ckquorum',
-  'quorum',
-  'tilt',
-  'server-rights',
-  'renamed-commands',
-  'client-users',
-  'master-auth',
-  'min-replicas',
-  'failover-timeout',
-]);
 
 export interface Problems {
   /** Problems that stop a switchover unless `--force` is passed. */
@@ -34,7 +14,8 @@ export interface Problems {
 /** The doctor's findings of severity `problem`. */
 export function problemsOf(snapshot: Snapshot): Problems {
   const problems = runRules(snapshot).filter(({ severity }) => severity === 'problem');
-  const isBlocker = ({ rule }: Diagnosis): boolean => blockingRules.has(rule);
+  const isBlocker = ({ rule }: Diagnosis): boolean =>
+    rules.some(({ name, blocksSwitchover }) => name === rule && blocksSwitchover);
   return {
     blockers: problems.filter(isBlocker),
     others: problems.filter((problem) => !isBlocker(problem)),

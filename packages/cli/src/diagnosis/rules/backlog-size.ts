@@ -1,4 +1,5 @@
 import { bytes, groupBy, list } from '../../terminal/format.ts';
+import { fromNode } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, type NodeSnapshot, usedMemory } from '../../snapshot/snapshot.ts';
 import { canEvict } from './refuses-writes.ts';
@@ -6,6 +7,8 @@ import { canEvict } from './refuses-writes.ts';
 export const backlogSize: Rule = {
   name: 'backlog-size',
   summary: 'A repl-backlog-size that leaves too little of maxmemory.',
+  evidence: [fromNode('CONFIG GET')],
+  blocksSwitchover: false,
   check({ nodes }) {
     return [...groupBy(nodes.filter(isTooLarge), describeSizes)].map(([sizes, group]) => ({
       severity: 'warning',

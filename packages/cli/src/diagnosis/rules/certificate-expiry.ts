@@ -1,4 +1,5 @@
 import { formatAddress } from '@switchmaster/core';
+import { nodeCertificate } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { nameOf, type NodeSnapshot, type SentinelSnapshot } from '../../snapshot/snapshot.ts';
 import { count } from '../../terminal/format.ts';
@@ -10,6 +11,8 @@ const urgentDays = 7;
 export const certificateExpiry: Rule = {
   name: 'certificate-expiry',
   summary: 'Certificates that have expired or expire within 30 days.',
+  evidence: [nodeCertificate],
+  blocksSwitchover: false,
   check: ({ nodes, sentinels, at }) =>
     [...nodes, ...sentinels].flatMap((server) => {
       if (server.failure?.reason === 'certificate' && /expired/.test(server.failure.message))

@@ -1,4 +1,5 @@
 import { formatAddress } from '@switchmaster/core';
+import { nodeCertificate } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { nameOf } from '../../snapshot/snapshot.ts';
 import { sentence } from '../../terminal/format.ts';
@@ -6,6 +7,8 @@ import { sentence } from '../../terminal/format.ts';
 export const certificateName: Rule = {
   name: 'certificate-name',
   summary: 'Certificates that fail verification or do not match the announced address.',
+  evidence: [nodeCertificate],
+  blocksSwitchover: false,
   check: ({ nodes, sentinels }) =>
     [...nodes, ...sentinels].flatMap((server) => {
       const rejected = server.failure?.reason === 'certificate' && !/expired/.test(server.failure.message);

@@ -1,10 +1,13 @@
 import { formatAddress } from '@switchmaster/core';
+import { fromSentinel } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { sentence } from '../../terminal/format.ts';
 
 export const ckquorum: Rule = {
   name: 'ckquorum',
   summary: 'Sentinels where SENTINEL CKQUORUM fails.',
+  evidence: [fromSentinel('SENTINEL CKQUORUM')],
+  blocksSwitchover: true,
   check: ({ sentinels }) =>
     sentinels.flatMap(({ address, quorumError }) => {
       if (quorumError === undefined) return [];

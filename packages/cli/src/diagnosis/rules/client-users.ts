@@ -1,3 +1,4 @@
+import { fromMaster, fromReplica } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
@@ -11,6 +12,8 @@ import { list } from '../../terminal/format.ts';
 export const clientUsers: Rule = {
   name: 'client-users',
   summary: 'ACL users of connected clients that are missing or different on a replica.',
+  evidence: [fromMaster('CLIENT LIST'), fromMaster('ACL GETUSER'), fromReplica('ACL GETUSER')],
+  blocksSwitchover: true,
   check(snapshot) {
     const master = masterOf(snapshot);
     if (!master) return [];

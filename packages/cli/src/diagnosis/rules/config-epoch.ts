@@ -1,3 +1,4 @@
+import { fromSentinel } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, monitoringSentinels } from '../../snapshot/snapshot.ts';
 import { groupBy, list } from '../../terminal/format.ts';
@@ -5,6 +6,8 @@ import { groupBy, list } from '../../terminal/format.ts';
 export const configEpoch: Rule = {
   name: 'config-epoch',
   summary: 'Sentinels with different config epochs.',
+  evidence: [fromSentinel('SENTINEL MASTER')],
+  blocksSwitchover: false,
   check(snapshot) {
     const groups = groupBy(monitoringSentinels(snapshot), ({ master }) => master.get('config-epoch') ?? '');
     if (groups.size < 2) return [];

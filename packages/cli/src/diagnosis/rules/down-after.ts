@@ -2,6 +2,7 @@ import { decodeRaisedDownAfter } from '@switchmaster/core/internal';
 import { pauseOf } from '../../temporary-settings/pause/state.ts';
 import { toNumber } from '../../servers/replies.ts';
 import { type Advice, runAt } from '../advice.ts';
+import { fromSentinel, noPause } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, type SentinelSnapshot, monitoringSentinels } from '../../snapshot/snapshot.ts';
 import { duration } from '../../terminal/format.ts';
@@ -17,6 +18,8 @@ const veryLongMs = 60_000;
 export const downAfter: Rule = {
   name: 'down-after',
   summary: 'A down-after-milliseconds that causes false alarms or long outages.',
+  evidence: [fromSentinel('SENTINEL MASTER'), noPause],
+  blocksSwitchover: false,
   check(snapshot) {
     const sentinels = monitoringSentinels(snapshot);
     const values = sentinels.flatMap(({ master }) => toNumber(master.get('down-after-milliseconds')) ?? []);

@@ -1,5 +1,6 @@
 import { toNumber } from '../../servers/replies.ts';
 import { runAt } from '../advice.ts';
+import { fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, type SentinelSnapshot, monitoringSentinels } from '../../snapshot/snapshot.ts';
 import { duration } from '../../terminal/format.ts';
@@ -13,6 +14,8 @@ export const failoverTimeout: Rule = {
   name: 'failover-timeout',
   summary:
     'A failover-timeout that is too short for a promotion, or much longer than down-after-milliseconds.',
+  evidence: [fromSentinel('SENTINEL MASTER')],
+  blocksSwitchover: true,
   check(snapshot) {
     const sentinels = monitoringSentinels(snapshot);
     const [first] = sentinels.flatMap((sentinel) => checkSentinel(sentinel, snapshot.name, sentinels));

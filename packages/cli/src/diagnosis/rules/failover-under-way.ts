@@ -1,4 +1,5 @@
 import { stuckLeaderFirst } from '../recovery/stuck-leader.ts';
+import { fromSentinel } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, hasFlag, monitoringSentinels } from '../../snapshot/snapshot.ts';
 import { list } from '../../terminal/format.ts';
@@ -6,6 +7,8 @@ import { list } from '../../terminal/format.ts';
 export const failoverUnderWay: Rule = {
   name: 'failover-under-way',
   summary: 'A failover in progress.',
+  evidence: [fromSentinel('SENTINEL MASTER')],
+  blocksSwitchover: false,
   check(snapshot) {
     const leaders = monitoringSentinels(snapshot).filter(({ master }) =>
       hasFlag(master, 'failover_in_progress'),

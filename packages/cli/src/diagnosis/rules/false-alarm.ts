@@ -1,3 +1,4 @@
+import { fromSentinel, queryableNode } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
@@ -16,6 +17,8 @@ import { groupBy, list, plural } from '../../terminal/format.ts';
 export const falseAlarm: Rule = {
   name: 'false-alarm',
   summary: 'Nodes that respond but that sentinels mark as down.',
+  evidence: [fromSentinel('SENTINEL MASTER'), queryableNode],
+  blocksSwitchover: true,
   check(snapshot) {
     const marked = snapshot.nodes
       .filter((node) => isQueryable(node) && !hasKnownCause(snapshot, node))

@@ -1,5 +1,6 @@
 import { resetSentinels } from '../sentinel-reset.ts';
 import { formatAddress } from '@switchmaster/core';
+import { fromSentinel } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { hasFlag, isUnresponsive, viewsOfSentinel, monitoringSentinels } from '../../snapshot/snapshot.ts';
 import { count, failureReason } from '../../terminal/format.ts';
@@ -7,6 +8,8 @@ import { count, failureReason } from '../../terminal/format.ts';
 export const leftoverSentinel: Rule = {
   name: 'leftover-sentinel',
   summary: 'Sentinels that are down but still counted, or that no other sentinel knows.',
+  evidence: [fromSentinel('SENTINEL SENTINELS')],
+  blocksSwitchover: false,
   check(snapshot) {
     const gone = snapshot.sentinels.filter((one) => {
       const views = viewsOfSentinel(snapshot, one);

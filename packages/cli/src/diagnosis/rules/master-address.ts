@@ -8,6 +8,8 @@ import { groupBy, list } from '../../terminal/format.ts';
 export const masterAddress: Rule = {
   name: 'master-address',
   summary: 'Sentinels that report different masters.',
+  evidence: [],
+  blocksSwitchover: true,
   check(snapshot) {
     const groups = groupBy(monitoringSentinels(snapshot), (one) =>
       one.masterAddress ? formatAddress(one.masterAddress) : '',

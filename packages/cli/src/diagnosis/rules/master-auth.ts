@@ -1,4 +1,5 @@
 import { backupNote } from '../../snapshot/replication-history.ts';
+import { fromNode } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf } from '../../snapshot/snapshot.ts';
 import { list } from '../../terminal/format.ts';
@@ -6,6 +7,8 @@ import { list } from '../../terminal/format.ts';
 export const masterAuth: Rule = {
   name: 'master-auth',
   summary: 'Nodes without the masterauth that they need as replicas.',
+  evidence: [fromNode('CONFIG GET'), fromNode('ACL GETUSER')],
+  blocksSwitchover: true,
   check(snapshot) {
     const { nodes } = snapshot;
     const requiresAuth = nodes.some(({ allowsAnonymous }) => allowsAnonymous === false);

@@ -1,5 +1,6 @@
 import { type Advice, persist } from '../advice.ts';
 import { toNumber } from '../../servers/replies.ts';
+import { fromNode, listedReplica } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, type NodeSnapshot } from '../../snapshot/snapshot.ts';
 import { count, list } from '../../terminal/format.ts';
@@ -8,6 +9,8 @@ export const minReplicas: Rule = {
   name: 'min-replicas',
   summary:
     'A min-replicas-to-write that is 0, stops writes when one node is down, or waits for repl-diskless-sync-delay.',
+  evidence: [fromNode('CONFIG GET'), listedReplica],
+  blocksSwitchover: true,
   check({ nodes }) {
     const replicas = nodes.length - 1;
     const known = nodes.filter(({ config }) => config.has('min-replicas-to-write'));

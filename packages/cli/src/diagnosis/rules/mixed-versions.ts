@@ -1,4 +1,5 @@
 import { formatAddress } from '@switchmaster/core';
+import { fromNode } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
@@ -14,6 +15,8 @@ type ServerInfo = Pick<NodeSnapshot, 'info'>;
 export const mixedVersions: Rule = {
   name: 'mixed-versions',
   summary: 'Different server versions, especially replicas that are older than their master.',
+  evidence: [fromNode('INFO')],
+  blocksSwitchover: false,
   check(snapshot) {
     const master = masterOf(snapshot);
     const older = master ? replicasOf(snapshot).filter((one) => !canRead(one, master)) : [];

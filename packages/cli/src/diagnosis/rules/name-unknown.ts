@@ -6,6 +6,8 @@ import { list, plural } from '../../terminal/format.ts';
 export const nameUnknown: Rule = {
   name: 'name-unknown',
   summary: 'Sentinels that do not monitor this master.',
+  evidence: [],
+  blocksSwitchover: false,
   check(snapshot) {
     const affected = snapshot.sentinels.filter(
       (one) =>

@@ -1,10 +1,13 @@
 import { list, plural } from '../../terminal/format.ts';
+import { fromNode } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf } from '../../snapshot/snapshot.ts';
 
 export const noConfigFile: Rule = {
   name: 'no-config-file',
   summary: 'Nodes without a config file, which cannot save a role change across a restart.',
+  evidence: [fromNode('INFO')],
+  blocksSwitchover: false,
   check({ nodes }) {
     const affected = nodes.filter(({ info }) => info.get('config_file') === '');
     if (affected.length === 0) return [];

@@ -8,6 +8,7 @@ import {
 import { toAddress, toNumber } from '../../servers/replies.ts';
 import { groupBy, list, plural } from '../../terminal/format.ts';
 import { masterState } from '../../snapshot/master-state.ts';
+import { listedReplica, noFailover, workingMaster } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, hasFlag, monitoringSentinels, type SentinelSnapshot } from '../../snapshot/snapshot.ts';
 
@@ -21,6 +22,8 @@ const reasons: Readonly<Record<ReplicaExclusion, string>> = {
 export const noEligibleReplica: Rule = {
   name: 'no-eligible-replica',
   summary: 'Sentinels that can promote none of the replicas (NOGOODSLAVE).',
+  evidence: [listedReplica, workingMaster, noFailover],
+  blocksSwitchover: false,
   check(snapshot) {
     const sentinels = monitoringSentinels(snapshot);
     const isFailingOver = sentinels.some(({ master }) => hasFlag(master, 'failover_in_progress'));

@@ -1,4 +1,5 @@
 import { masterState } from '../../snapshot/master-state.ts';
+import { listedReplica } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, masterOf, replicasOf } from '../../snapshot/snapshot.ts';
 import { count } from '../../terminal/format.ts';
@@ -6,6 +7,8 @@ import { count } from '../../terminal/format.ts';
 export const noReplica: Rule = {
   name: 'no-replica',
   summary: 'A master without replicas.',
+  evidence: [listedReplica],
+  blocksSwitchover: true,
   check(snapshot) {
     // During an outage, the advice that ends the outage is more useful.
     if (replicasOf(snapshot).length > 0 || masterState(snapshot) !== 'healthy') return [];

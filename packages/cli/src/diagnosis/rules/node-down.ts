@@ -2,6 +2,7 @@ import { formatAddress } from '@switchmaster/core';
 import { resetSentinels } from '../sentinel-reset.ts';
 import { type MasterState, masterState } from '../../snapshot/master-state.ts';
 import { checkParallelSyncs } from '../parallel-syncs.ts';
+import { fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { isDown, masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../../snapshot/snapshot.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
@@ -10,6 +11,8 @@ import { failureReason } from '../../terminal/format.ts';
 export const nodeDown: Rule = {
   name: 'node-down',
   summary: 'Nodes that are down, and a master that hangs.',
+  evidence: [fromSentinel('SENTINEL REPLICAS')],
+  blocksSwitchover: true,
   check(snapshot) {
     const replicas = replicasOf(snapshot).filter((node) => isDown(snapshot, node));
     return [

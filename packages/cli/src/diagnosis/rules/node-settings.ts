@@ -1,6 +1,7 @@
 import { formatAddress } from '@switchmaster/core';
 import { quote } from '../../terminal/quote.ts';
 import { persist } from '../advice.ts';
+import { fromMaster, fromReplica } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, masterOf, type NodeSnapshot, replicasOf } from '../../snapshot/snapshot.ts';
 import { list } from '../../terminal/format.ts';
@@ -20,6 +21,8 @@ const restartOnly = new Set(['databases']);
 export const nodeSettings: Rule = {
   name: 'node-settings',
   summary: 'Settings that differ between the master and a replica.',
+  evidence: [fromMaster('CONFIG GET'), fromReplica('CONFIG GET')],
+  blocksSwitchover: false,
   check(snapshot) {
     const master = masterOf(snapshot);
     if (!master) return [];

@@ -7,6 +7,8 @@ import { groupBy, list, sentence, withoutPeriod } from '../../terminal/format.ts
 export const ownRights: Rule = {
   name: 'own-rights',
   summary: "Servers that reject the doctor's credentials or one of its commands.",
+  evidence: [],
+  blocksSwitchover: false,
   check({ nodes, sentinels }) {
     const servers = [...nodes, ...sentinels];
     const rejecting = servers.filter(({ failure }) => failure?.reason === 'refused');

@@ -1,4 +1,5 @@
 import { persist } from '../advice.ts';
+import { fromNode } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, type NodeSnapshot } from '../../snapshot/snapshot.ts';
 import { list } from '../../terminal/format.ts';
@@ -6,6 +7,8 @@ import { list } from '../../terminal/format.ts';
 export const persistence: Rule = {
   name: 'persistence',
   summary: 'Nodes without an append-only file, which restart empty or with old data.',
+  evidence: [fromNode('CONFIG GET')],
+  blocksSwitchover: false,
   check({ nodes }) {
     const withoutAof = nodes.filter(({ config }) => config.get('appendonly') === 'no');
     const volatile = withoutAof.filter(({ config }) => config.get('save') === '');

@@ -1,6 +1,7 @@
 import { formatAddress } from '@switchmaster/core';
 import { originalPingPeriod, pingPeriodSetting } from '../../temporary-settings/encoding.ts';
 import { persist } from '../advice.ts';
+import { fromNode } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 
 const defaultSeconds = 10;
@@ -10,6 +11,8 @@ const leftoverSeconds = 86_400;
 export const pingPeriod: Rule = {
   name: 'ping-period',
   summary: 'A repl-ping-replica-period above repl-timeout.',
+  evidence: [fromNode('CONFIG GET')],
+  blocksSwitchover: false,
   check: ({ nodes }) =>
     nodes.flatMap((node) => {
       // The rule `unfinished-switchover` reports the temporary part of the value.

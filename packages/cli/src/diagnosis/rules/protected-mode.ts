@@ -1,4 +1,5 @@
 import { type Advice, persist } from '../advice.ts';
+import { fromNode } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
@@ -11,6 +12,8 @@ import { list } from '../../terminal/format.ts';
 export const protectedMode: Rule = {
   name: 'protected-mode',
   summary: 'Servers whose protected mode rejects other hosts.',
+  evidence: [fromNode('CONFIG GET'), fromNode('ACL GETUSER')],
+  blocksSwitchover: false,
   check({ nodes, sentinels }) {
     const affected = nodes.filter((node) => rejectsOtherHosts(node) || isProtected(node));
     return [

@@ -1,5 +1,6 @@
 import { runAt } from '../advice.ts';
 import { toNumber } from '../../servers/replies.ts';
+import { fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, type SentinelSnapshot, monitoringSentinels } from '../../snapshot/snapshot.ts';
 import { count } from '../../terminal/format.ts';
@@ -7,6 +8,8 @@ import { count } from '../../terminal/format.ts';
 export const quorum: Rule = {
   name: 'quorum',
   summary: 'A quorum that is too low or too high, or too few responding sentinels.',
+  evidence: [fromSentinel('SENTINEL MASTER')],
+  blocksSwitchover: true,
   check(snapshot) {
     const sentinels = monitoringSentinels(snapshot);
     const known = Math.max(sentinels.length, ...sentinels.map(({ peers }) => peers.length + 1));

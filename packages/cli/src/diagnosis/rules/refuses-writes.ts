@@ -7,6 +7,7 @@ import { isMasterOutdated } from '../../snapshot/replication-history.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
 import { howToKeep, outdatedMasterAdvice } from '../recovery/outdated-master.ts';
 import { linkDownMs, replicasByRecency } from '../recovery/newest-data.ts';
+import { fromMaster } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   masterOf,
@@ -24,6 +25,8 @@ export const refusesWrites: Rule = {
   name: 'refuses-writes',
   summary:
     'A master that rejects or blocks writes, or soon will: out of memory, disk errors, too few replicas, paused, busy or loading.',
+  evidence: [fromMaster('INFO')],
+  blocksSwitchover: false,
   check(snapshot) {
     const master = masterOf(snapshot);
     const unavailable = master ? checkAvailability(master, snapshot) : [];

@@ -1,3 +1,4 @@
+import { fromNode } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf } from '../../snapshot/snapshot.ts';
 import { list, plural } from '../../terminal/format.ts';
@@ -5,6 +6,8 @@ import { list, plural } from '../../terminal/format.ts';
 export const renamedCommands: Rule = {
   name: 'renamed-commands',
   summary: 'Nodes that hide a command that sentinels need (rename-command).',
+  evidence: [fromNode('COMMAND INFO')],
+  blocksSwitchover: true,
   check({ nodes }) {
     const changed = nodes.filter(({ renamed }) => renamed.length > 0);
     if (changed.length === 0) return [];

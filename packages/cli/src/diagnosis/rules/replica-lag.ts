@@ -1,5 +1,6 @@
 import { isOnline, maxLagSeconds } from '../../servers/replica-rows.ts';
 import { toNumber, type Row } from '../../servers/replies.ts';
+import { fromMaster, onlineReplica } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { masterOf } from '../../snapshot/snapshot.ts';
 import { bytes, duration, list } from '../../terminal/format.ts';
@@ -9,6 +10,8 @@ const maxLagBytes = 10 * 1024 * 1024;
 export const replicaLag: Rule = {
   name: 'replica-lag',
   summary: 'Replicas that lag behind their master.',
+  evidence: [fromMaster('INFO'), onlineReplica],
+  blocksSwitchover: false,
   check(snapshot) {
     const master = masterOf(snapshot);
     const masterOffset = toNumber(master?.info.get('master_repl_offset')) ?? 0;

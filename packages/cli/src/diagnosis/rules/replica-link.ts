@@ -3,6 +3,7 @@ import { isSynchronized } from '../../servers/replica-rows.ts';
 import { masterState } from '../../snapshot/master-state.ts';
 import { isMasterOutdated, replicasAheadOfMaster } from '../../snapshot/replication-history.ts';
 import { outdatedMasterAdvice } from '../recovery/outdated-master.ts';
+import { everyLink, fromMaster, onlineReplica, workingMaster } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
@@ -23,6 +24,8 @@ import { canRead, versionOf } from './mixed-versions.ts';
 export const replicaLink: Rule = {
   name: 'replica-link',
   summary: 'Replicas whose link to the master is down, or that have newer data than a restarted master.',
+  evidence: [fromMaster('INFO'), workingMaster, everyLink, onlineReplica],
+  blocksSwitchover: true,
   check(snapshot) {
     // In an outage every replica has lost its link, and can still be promoted.
     if (masterState(snapshot) !== 'healthy') return [];

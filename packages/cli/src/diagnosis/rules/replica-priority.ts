@@ -1,4 +1,5 @@
 import { persist } from '../advice.ts';
+import { listedReplica } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, priorityOf, replicasOf, type Snapshot } from '../../snapshot/snapshot.ts';
 import { groupBy, list, plural } from '../../terminal/format.ts';
@@ -6,6 +7,8 @@ import { groupBy, list, plural } from '../../terminal/format.ts';
 export const replicaPriority: Rule = {
   name: 'replica-priority',
   summary: 'Replicas that are never promoted, or that are promoted even if another replica has newer data.',
+  evidence: [listedReplica],
+  blocksSwitchover: true,
   check(snapshot) {
     return [...neverPromoted(snapshot), ...unequalPriorities(snapshot)];
   },

@@ -4,6 +4,7 @@ import type { Row } from '../../servers/replies.ts';
 import { persist } from '../advice.ts';
 import { groupBy, list } from '../../terminal/format.ts';
 import { listedNames, listedTwice } from '../../snapshot/listed-twice.ts';
+import { announcedHost, fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { resetSentinels } from '../sentinel-reset.ts';
 import { masterOf, type NodeSnapshot, priorityOf, type Snapshot } from '../../snapshot/snapshot.ts';
@@ -14,6 +15,8 @@ const why =
 export const secondAddress: Rule = {
   name: 'second-address',
   summary: 'Nodes that the sentinels list under two addresses, or will after a failover.',
+  evidence: [fromSentinel('SENTINEL REPLICAS'), announcedHost],
+  blocksSwitchover: false,
   check(snapshot) {
     // The rule `stale-master` reports a master that is also listed as a replica.
     const entries = snapshot.sentinels.flatMap(({ replicas }) => listedTwice(replicas)).flat();

@@ -1,12 +1,15 @@
 import { formatAddress } from '@switchmaster/core';
 import { otherNames, monitoringSentinels } from '../../snapshot/snapshot.ts';
 import { runAt } from '../advice.ts';
+import { fromSentinel } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { list } from '../../terminal/format.ts';
 
 export const secondName: Rule = {
   name: 'second-name',
   summary: 'Masters that are monitored under more than one name.',
+  evidence: [fromSentinel('INFO')],
+  blocksSwitchover: false,
   check(snapshot) {
     const others = otherNames(snapshot);
     const [first] = others;

@@ -5,6 +5,8 @@ import { count, plural } from '../../terminal/format.ts';
 export const sentinelCount: Rule = {
   name: 'sentinel-count',
   summary: 'Fewer than three sentinels, or an even number of them.',
+  evidence: [],
+  blocksSwitchover: false,
   check({ sentinels }) {
     const number = sentinels.length;
     if (number >= 3 && number % 2 === 1) return [];

@@ -1,4 +1,5 @@
 import { resetSentinels } from '../sentinel-reset.ts';
+import { fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
@@ -13,6 +14,8 @@ import { groupBy, list, plural } from '../../terminal/format.ts';
 export const sentinelPeers: Rule = {
   name: 'sentinel-peers',
   summary: 'Sentinels that do not know or reach each other, or that share an ID.',
+  evidence: [fromSentinel('SENTINEL SENTINELS')],
+  blocksSwitchover: false,
   check: (snapshot) => [...sharedIds(snapshot), ...markedDownByPeers(snapshot), ...differentLists(snapshot)],
 };
 

@@ -1,4 +1,5 @@
 import { runAt } from '../advice.ts';
+import { fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { toNumber } from '../../servers/replies.ts';
 import { configuredDownAfter, currentDownAfter, savedSettings } from '../../temporary-settings/down-after.ts';
@@ -10,6 +11,8 @@ const settings = ['quorum', 'down-after-milliseconds', 'failover-timeout', 'para
 export const sentinelSettings: Rule = {
   name: 'sentinel-settings',
   summary: 'Sentinels that differ in quorum, down-after-milliseconds, failover-timeout or parallel-syncs.',
+  evidence: [fromSentinel('SENTINEL MASTER')],
+  blocksSwitchover: false,
   check: (snapshot) =>
     settings
       .filter((setting) => !monitoringSentinels(snapshot).some((one) => isTemporary(setting, one)))

@@ -1,5 +1,6 @@
 import { type Command, runAt, persist } from '../advice.ts';
 import { backupNote } from '../../snapshot/replication-history.ts';
+import { fromNode } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
@@ -31,6 +32,8 @@ const descriptions = {
 export const serverRights: Rule = {
   name: 'server-rights',
   summary: 'ACL users of sentinels and replicas that lack a permission (Redis 7.0 and later).',
+  evidence: [fromNode('ACL DRYRUN')],
+  blocksSwitchover: true,
   check(snapshot) {
     const missingPermissions = [...snapshot.nodes, ...snapshot.sentinels].flatMap((server) =>
       server.missingPermissions.map((denial): Denied => ({ ...denial, server })),

@@ -1,3 +1,4 @@
+import { fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, type NodeSnapshot, type SentinelSnapshot } from '../../snapshot/snapshot.ts';
 import { count, groupBy } from '../../terminal/format.ts';
@@ -5,6 +6,8 @@ import { count, groupBy } from '../../terminal/format.ts';
 export const singleHost: Rule = {
   name: 'single-host',
   summary: 'A majority of the sentinels, or all nodes, on one host.',
+  evidence: [fromSentinel('SENTINEL REPLICAS')],
+  blocksSwitchover: false,
   check: ({ sentinels, nodes }) => [...majorityOfSentinels(sentinels), ...allNodes(nodes)],
 };
 

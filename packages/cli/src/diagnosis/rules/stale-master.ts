@@ -4,6 +4,7 @@ import { masterState } from '../../snapshot/master-state.ts';
 import { masterIsHealthy, sentinelsAgree } from '../preconditions.ts';
 import { deletionQuestion, hasUnrelatedData, keyCount } from '../../snapshot/replication-history.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
+import { fromNode } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { resetSentinels } from '../sentinel-reset.ts';
 import {
@@ -17,6 +18,8 @@ import {
 export const staleMaster: Rule = {
   name: 'stale-master',
   summary: 'A second master, a master that is a replica, or a master that is also listed as its own replica.',
+  evidence: [fromNode('ROLE')],
+  blocksSwitchover: true,
   check(snapshot) {
     const master = masterOf(snapshot);
     const state = masterState(snapshot);

@@ -4,6 +4,7 @@ import { runAt } from '../advice.ts';
 import { list, plural } from '../../terminal/format.ts';
 import { isProcessDown } from '../../snapshot/master-state.ts';
 import { type StuckLeader, stuckLeaders } from '../recovery/stuck-leader.ts';
+import { fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
@@ -17,6 +18,8 @@ type Explanation = Pick<Finding, 'why' | 'todo'>;
 export const stuckFailover: Rule = {
   name: 'stuck-failover',
   summary: 'A failover that cannot end, because the promoted replica is down.',
+  evidence: [fromSentinel('SENTINEL MASTER'), fromSentinel('SENTINEL REPLICAS')],
+  blocksSwitchover: true,
   check: (snapshot) =>
     stuckLeaders(snapshot).map((stuck) => {
       const [leader, promoted] = labelsOf(stuck);

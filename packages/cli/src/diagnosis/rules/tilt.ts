@@ -1,3 +1,4 @@
+import { fromSentinel } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf } from '../../snapshot/snapshot.ts';
 import { list } from '../../terminal/format.ts';
@@ -5,6 +6,8 @@ import { list } from '../../terminal/format.ts';
 export const tilt: Rule = {
   name: 'tilt',
   summary: 'Sentinels in TILT mode.',
+  evidence: [fromSentinel('INFO')],
+  blocksSwitchover: true,
   check({ sentinels }) {
     const tilted = sentinels.filter(({ info }) => info.get('sentinel_tilt') === '1');
     if (tilted.length === 0) return [];

@@ -1,4 +1,5 @@
 import { isOnline, isSynchronized } from '../../servers/replica-rows.ts';
+import { fromMaster, onlineReplica } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { masterOf } from '../../snapshot/snapshot.ts';
 import { list } from '../../terminal/format.ts';
@@ -6,6 +7,8 @@ import { list } from '../../terminal/format.ts';
 export const unconfirmedReplica: Rule = {
   name: 'unconfirmed-replica',
   summary: 'Replicas that are online but have not acknowledged any data yet.',
+  evidence: [fromMaster('INFO'), onlineReplica],
+  blocksSwitchover: false,
   check(snapshot) {
     const master = masterOf(snapshot);
     const unconfirmed =

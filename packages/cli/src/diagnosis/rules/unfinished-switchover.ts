@@ -1,11 +1,14 @@
 import { formatAddress } from '@switchmaster/core';
 import { leftoverSettings, settingNames } from '../../temporary-settings/fixes.ts';
+import { fromNode } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { list } from '../../terminal/format.ts';
 
 export const unfinishedSwitchover: Rule = {
   name: 'unfinished-switchover',
   summary: 'Temporary settings of a switchover that was killed.',
+  evidence: [fromNode('INFO')],
+  blocksSwitchover: false,
   check(snapshot) {
     const left = leftoverSettings(snapshot);
     if (left.length === 0) return [];

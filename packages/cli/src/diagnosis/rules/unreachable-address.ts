@@ -1,5 +1,6 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
 import { masterState } from '../../snapshot/master-state.ts';
+import { fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   hasFlag,
@@ -18,6 +19,8 @@ import { failureReason } from '../../terminal/format.ts';
 export const unreachableAddress: Rule = {
   name: 'unreachable-address',
   summary: 'Announced addresses that are unreachable from here (NAT, containers).',
+  evidence: [fromSentinel('SENTINEL MASTER')],
+  blocksSwitchover: false,
   check(snapshot) {
     const sentinels = snapshot.sentinels.flatMap((sentinel) => {
       const { announced, announcedFailure, failure, address } = sentinel;

@@ -1,4 +1,5 @@
 import { persist } from '../advice.ts';
+import { fromNode } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf } from '../../snapshot/snapshot.ts';
 import { list, plural } from '../../terminal/format.ts';
@@ -6,6 +7,8 @@ import { list, plural } from '../../terminal/format.ts';
 export const writableReplica: Rule = {
   name: 'writable-replica',
   summary: 'Replicas that accept writes (replica-read-only no).',
+  evidence: [fromNode('CONFIG GET')],
+  blocksSwitchover: false,
   check({ nodes }) {
     const writable = nodes.filter(({ config }) => config.get('replica-read-only') === 'no');
     if (writable.length === 0) return [];

@@ -2,6 +2,7 @@ import { formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core
 import { replicate } from '../advice.ts';
 import { masterIsHealthy, sentinelsAgree } from '../preconditions.ts';
 import { deletionQuestion, hasUnrelatedData } from '../../snapshot/replication-history.ts';
+import { fromReplica } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   isSameProcess,
@@ -14,6 +15,8 @@ import {
 export const wrongMaster: Rule = {
   name: 'wrong-master',
   summary: 'Replicas that replicate a node other than the master.',
+  evidence: [fromReplica('ROLE')],
+  blocksSwitchover: false,
   check(snapshot) {
     const master = masterOf(snapshot);
     if (!master) return [];
