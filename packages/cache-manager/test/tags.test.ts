@@ -69,8 +69,9 @@ describe.each<[string, () => Keyv]>([
     for (const { key, value } of entries) {
       const expires = key !== counter;
       const raw = await keyv.getRaw(key);
-      expect(raw?.value, key).toEqual(value);
-      expect([await expiresInRedis(key), raw?.expires !== undefined], key).toEqual([expires, expires]);
+      expect(raw?.value).toEqual(value);
+      expect(raw?.expires !== undefined, `${key} expires in Keyv`).toBe(expires);
+      expect(await expiresInRedis(key), `${key} expires in Redis`).toBe(expires);
     }
   });
 });

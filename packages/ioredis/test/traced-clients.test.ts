@@ -46,7 +46,7 @@ describe.each(libraries)('%s behind a tracing Proxy', (_, client) => {
     onTestFinished(() => void process.off('unhandledRejection', onUnhandled));
     const redis = traced(open(kind === 'automatic pipeline'));
     for (const when of ['while connecting', 'when ready'])
-      expect(await send(redis).then(String, String), when).toContain(code);
+      expect(await send(redis).then(String, String), `sent ${when}`).toContain(code);
     await setImmediate();
     expect(onUnhandled).not.toHaveBeenCalled();
   });
