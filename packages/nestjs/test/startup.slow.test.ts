@@ -1,5 +1,5 @@
-import { LazyModuleLoader } from '@nestjs/core';
-import type { Resolver } from '@switchmaster/core';
+import { LazyModuleLoader, NestFactory } from '@nestjs/core';
+import { createResolver, type Resolver } from '@switchmaster/core';
 import { closedPort } from '@switchmaster/test-support/closed-port';
 import {
   eventually,
@@ -19,7 +19,7 @@ import {
 } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { nodeRedis } from '../src/node-redis/index.ts';
-import { inert, start } from './applications.ts';
+import { inert, moduleOf, start } from './applications.ts';
 
 let cluster: Cluster;
 
@@ -40,6 +40,26 @@ function root(more: Overrides): ReturnType<typeof SwitchmasterModule.forRoot> {
     client: ioredis(),
     startupTimeoutMs: 300,
     ...more,
+  });
+}
+
+/** Like `@nestjs/observe`, injects a Proxy in place of the resolver. */
+function startInstrumented(imports: Parameters<typeof start>[0]): Promise<unknown> {
+  const instrument = { instanceDecorator: wrapResolver };
+  return NestFactory.createApplicationContext(moduleOf({ imports }), {
+    instrument,
+    logger: false,
+    abortOnError: false,
+  });
+}
+
+function wrapResolver(instance: unknown): unknown {
+  if (!(instance instanceof Object && 'follow' in instance)) return instance;
+  return new Proxy(instance, {
+    get(_, key): unknown {
+      const member: unknown = Reflect.get(instance, key);
+      return typeof member === 'function' ? member.bind(instance) : member;
+    },
   });
 }
 
@@ -78,10 +98,13 @@ describe('with client: false, the startupTimeoutMs of a forFeature() client', ()
     onTestFinished(() => clock.mockRestore());
   }
 
-  test('includes the wait for the master', async () => {
+  test.each([
+    ['by default', start],
+    ['with instrumentation', startInstrumented],
+  ])('includes the wait for the master %s', async (_, startApp) => {
     await using sentinel = await startFakeSentinel({ name: 'another' });
     const feature = SwitchmasterModule.forFeature({ jobs: inert({ connect: () => new Promise(() => {}) }) });
-    const starting = start([root({ ...overrides, name: 'late', sentinels: [sentinel] }), feature]);
+    const starting = startApp([root({ ...overrides, name: 'late', sentinels: [sentinel] }), feature]);
     await eventually(() => sentinel.received.some(({ text }) => text.endsWith('late')));
     const master = await cluster.master();
     skipTimeout();
@@ -98,6 +121,20 @@ describe('with client: false, the startupTimeoutMs of a forFeature() client', ()
     };
     const feature = SwitchmasterModule.forFeature({ jobs: ioredis() });
     await using started = await start([SwitchmasterModule.forRootAsync({ useFactory }), feature]);
+    expect(started.app.get<Redis>(getRedisToken({ client: 'jobs' })).status).toBe('ready');
+  });
+
+  test('excludes the wait for a factory that overrides the resolver', async () => {
+    await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+    const factory = async (): Promise<Resolver> => {
+      await cluster.master();
+      skipTimeout();
+      return resolver;
+    };
+    const feature = SwitchmasterModule.forFeature({ jobs: ioredis() });
+    await using started = await start([root(overrides), feature], {
+      override: (builder) => builder.overrideProvider(getResolverToken()).useFactory({ factory }),
+    });
     expect(started.app.get<Redis>(getRedisToken({ client: 'jobs' })).status).toBe('ready');
   });
 
