@@ -141,6 +141,23 @@ it('the commands of one tick share a TLS record, so that a reset cannot split a 
   expect(commandsPerRecord).toEqual([1, 3]);
 });
 
+describe.each(['TCP', 'TLS'])('over %s, close() sends the requests of the same tick', (transport) => {
+  it.each(['on a new connection', 'after a reply'])('%s', async (when) => {
+    const isTls = transport === 'TLS';
+    await using open = await startCluster({ replicas: 0, sentinels: 1, ...(isTls && { tls }) });
+    const master = await open.master();
+    const node = isTls ? { tls: { ca: tls.ca } } : {};
+    const timeouts = { connectTimeoutMs: 20_000, commandTimeoutMs: 20_000 };
+    const servers = createServers({ name: 'm', sentinels: open.sentinels, node, ...timeouts });
+    using connection = await servers.connect('node', master);
+    if (when === 'after a reply') await connection.request('PING');
+    const requests = Promise.all([connection.request('INCR', 'count'), connection.request('INCR', 'count')]);
+    connection.close();
+    await expect(requests).rejects.toMatchObject({ code: 'CLOSED' });
+    await eventually(async () => expect(await master.command('GET', 'count')).toBe('2'));
+  });
+});
+
 it('a TLS connection reaches the second address of a host name', async () => {
   const { host, port } = await cluster.master();
   const lookup: LookupFunction = (_host, _options, callback) =>

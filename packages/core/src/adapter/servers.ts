@@ -82,7 +82,7 @@ export function createServers(options: Deployment): Servers {
 
 function serverConnection(connection: Connection, endpoint: Endpoint): ServerConnection {
   const { kind, address } = endpoint;
-  const close = (): void => connection.destroy();
+  const close = (): void => connection.close();
   return {
     kind,
     address,

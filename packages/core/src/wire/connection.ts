@@ -231,6 +231,12 @@ export class Connection {
     return socket;
   }
 
+  /** Like {@link destroy}, but first sends the commands of this tick. It does not wait for their replies. */
+  close(): void {
+    while (this.#socket.writableCorked > 0) this.#socket.uncork();
+    this.destroy();
+  }
+
   destroy(error?: Error): void {
     this.#finish(error ?? this.#error('CLOSED', 'is no longer connected: the connection was closed locally'));
     this.#socket.destroy();
