@@ -21,7 +21,11 @@ const refused = new Error('NOPERM');
 
 it.each([
   ['replicas have it', clientOf(() => 1), 'OK'],
-  ['too few replicas have it', clientOf(() => 0), 'ran SET, .* 0 of 1 replicas confirmed it within 500 ms'],
+  [
+    'too few replicas have it',
+    clientOf(() => 0),
+    'ran SET, .* 0 of 1 replicas confirmed it within 500 ms.*`durable`',
+  ],
   ['WAIT ran on another connection', clientOf(() => 1, true), 'ran SET, .* the connection was lost'],
   [
     'WAIT was refused',

@@ -134,7 +134,7 @@ export class WritingTurn {
     const isSameConnection = write.connection === connection;
     if (isSameConnection && confirmed >= replicas) return write.resolve(write.reply as never);
     const reason = isSameConnection
-      ? `${confirmed} of ${replicas} replicas confirmed it within ${timeoutMs} ms`
+      ? `${confirmed} of ${replicas} replicas confirmed it within ${timeoutMs} ms. Check the replicas and the \`durable\` option`
       : 'the connection was lost before a replica confirmed it';
     write.reject(inDoubt(write.name, reason, cause));
   }

@@ -30,7 +30,7 @@ test.each<[commands: string, received: string, passed: RegExp]>([
   [
     'SET a 1, GET a',
     '+OK|$1|1|:0|:1',
-    /^-IN_DOUBT .* 1 of 2 replicas confirmed it within 500 ms\.\r\n\$1\r\n1\r\n$/,
+    /^-IN_DOUBT .* 1 of 2 replicas confirmed it within 500 ms\. Check the replicas and the `durable` option\.\r\n\$1\r\n1\r\n$/,
   ],
   ['SET a 1', '+OK|:0|-NOPERM no', /^-IN_DOUBT .* WAIT failed: NOPERM/],
   ['INCR a', '-ERR not an integer|:0|:0', /^-ERR not an integer\r\n$/],

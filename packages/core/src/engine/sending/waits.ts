@@ -96,7 +96,10 @@ function addWait(
     const count = Number(text.slice(1));
     if (text.startsWith('-')) fail(`WAIT failed: ${text.slice(1).trim()}`);
     else if (count >= replicas) durable.confirmation = { status: 'confirmed' };
-    else fail(`${count} of ${replicas} replicas confirmed it within ${timeoutMs} ms`);
+    else
+      fail(
+        `${count} of ${replicas} replicas confirmed it within ${timeoutMs} ms. Check the replicas and the \`durable\` option`,
+      );
   });
 }
 
