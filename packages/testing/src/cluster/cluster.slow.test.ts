@@ -311,6 +311,20 @@ describe('Cluster', () => {
       await eventually(() => inTilt(0), { timeoutMs: 20_000 });
     });
 
+    test('stopped sentinels can start in parallel', async () => {
+      const cluster = await start({ replicas: 1 });
+      const { sentinels } = cluster;
+      // Only in some rounds is one sentinel ready before another listens.
+      for (let round = 0; round < 10; round++) {
+        await Promise.all(sentinels.map((sentinel) => cluster.stopSentinel(sentinel)));
+        await Promise.all(sentinels.map((sentinel) => cluster.startSentinel(sentinel)));
+      }
+      for (const sentinel of sentinels)
+        expect(await cluster.sentinelCommand(sentinel, 'SENTINEL', 'SENTINELS', cluster.name)).toHaveLength(
+          2,
+        );
+    });
+
     test('a restarted sentinel learns the new master', async () => {
       const cluster = await start({ replicas: 1 });
       const old = await cluster.master();

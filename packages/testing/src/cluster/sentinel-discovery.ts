@@ -35,9 +35,15 @@ export class SentinelDiscovery {
 
   async #sendHellos(pairs: readonly (readonly [ClusterSentinel, ClusterSentinel])[]): Promise<void> {
     const distinct = pairs.filter(([one, other]) => one !== other);
-    await Promise.all(
-      distinct.flatMap(([one, other]) => this.#options.names.map((name) => sendHello(one, other, name))),
-    );
+    const { names, startTimeoutMs: timeoutMs } = this.#options;
+    // A sentinel that is starting at the same time may not be listening yet.
+    const send = (one: ClusterSentinel, other: ClusterSentinel, name: string): Promise<void> =>
+      eventually(() => sendHello(one, other, name), {
+        timeoutMs,
+        intervalMs: pollIntervalMs,
+        what: `the sentinels ${one.address} and ${other.address} to reply`,
+      });
+    await Promise.all(distinct.flatMap(([one, other]) => names.map((name) => send(one, other, name))));
   }
 
   async #check(sentinels: readonly ClusterSentinel[], healthy: boolean): Promise<void> {
