@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { createResolver, type Resolver } from '@switchmaster/core';
 import { isFullRun } from '@switchmaster/test-support/test-level';
-import { allowWarning } from '@switchmaster/test-support/warnings';
+import { allowWarning, waitingWarning } from '@switchmaster/test-support/warnings';
 import {
   eventually,
   expectNoLeaks,
@@ -20,7 +20,10 @@ import { Load, type LoadReport } from './load.ts';
 import { withoutNodeRedis } from './without-node-redis.ts';
 
 beforeEach(() =>
-  allowWarning(/^The cache (is unavailable|has not connected)|before Redis accepted all invalidations/),
+  allowWarning(
+    /^The cache (is unavailable|has not connected)|before Redis accepted all invalidations/,
+    waitingWarning,
+  ),
 );
 
 /** Opens a cache on `resolver`. */

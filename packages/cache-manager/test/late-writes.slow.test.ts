@@ -1,6 +1,6 @@
 import { createResolver } from '@switchmaster/core';
 import { isFullRun } from '@switchmaster/test-support/test-level';
-import { allowWarning } from '@switchmaster/test-support/warnings';
+import { allowWarning, waitingWarning } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, until, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 beforeEach(async () => {
-  allowWarning(/^The cache is unavailable/);
+  allowWarning(/^The cache is unavailable/, waitingWarning);
   await master.command('FLUSHALL');
   await master.command('CONFIG', 'RESETSTAT');
 });

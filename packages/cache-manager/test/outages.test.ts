@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
 import { createResolver } from '@switchmaster/core';
+import { waitingWarning } from '@switchmaster/test-support/warnings';
 import { until } from '@switchmaster/testing';
 import { createCache } from 'cache-manager';
 import { Keyv as Keyv6 } from 'keyv6';
@@ -38,7 +39,8 @@ it('reports a crash once on each client, also where nobody listens', async () =>
   });
   const refused: unknown = expect.stringContaining('ECONNREFUSED');
   expect(outages).toEqual(stores.map(() => [refused]));
-  expect(master.warnings).toEqual(stores.map(() => refused));
+  const warnings = master.warnings.filter((message) => !waitingWarning.test(message));
+  expect(warnings).toEqual(stores.map(() => refused));
 });
 
 class Client extends EventEmitter {
