@@ -37,6 +37,23 @@ it('certificates that do not match the announced address', async () => {
   expect(found[0]?.what).toContain('127.0.0.1');
 });
 
+it('a configured host name that the certificate has causes no finding', async () => {
+  const certificate = selfSignedCertificate({ hosts: ['localhost'] });
+  await using servers = await startCluster({ tls: certificate, replicas: 0 });
+  const access = { tls: { ca: certificate.ca, servername: 'localhost' } };
+  const [first, ...others] = servers.sentinelHandles;
+  const found = await findings(servers, {
+    sentinels: [`localhost:${first?.port}`],
+    sentinel: access,
+    node: access,
+  });
+  expect(
+    ofRule('certificate-name', found)
+      .flatMap(({ about }) => about)
+      .sort(),
+  ).toEqual([...servers.nodes, ...others].map(({ address }) => address).sort());
+});
+
 it('certificates that fail verification', async () => {
   const strict = { sentinel: { tls: trusting }, node: { tls: { ca: authority.ca } } };
   const rejected = ofRule('certificate-name', await findings(cluster, strict)).filter(

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { formatAddress, ReplyError } from '@switchmaster/core';
-import { query, type Deployment, type Member } from '../servers/deployment.ts';
+import type { Deployment } from '../servers/deployment.ts';
+import { query, type Member } from '../servers/member.ts';
 import type { Diagnosis } from './run-rules.ts';
 import { list } from '../terminal/format.ts';
 

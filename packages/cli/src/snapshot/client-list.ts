@@ -1,5 +1,5 @@
 import { addressKey, type Servers } from '@switchmaster/core';
-import { type Member, openMember } from '../servers/deployment.ts';
+import { type Member, openMember } from '../servers/member.ts';
 import { clientRows, type Row } from '../servers/replies.ts';
 import { QueryRunner } from './query-runner.ts';
 import type { ConnectionFailure } from './snapshot.ts';

@@ -1,5 +1,6 @@
 import { addressKey, type NodeAddress, sameAddress } from '@switchmaster/core';
-import { type Deployment, type Member, openMember } from '../servers/deployment.ts';
+import type { Deployment } from '../servers/deployment.ts';
+import { type Member, openMember } from '../servers/member.ts';
 import { toAddress } from '../servers/replies.ts';
 import { type ClientList, type ClientListReader, readClientList } from './client-list.ts';
 import { queryNode } from './query-node.ts';
@@ -91,17 +92,21 @@ function replicationPeers({ replicates, replicas }: NodeSnapshot): NodeAddress[]
 
 /**
  * Adds the address that a sentinel announces, and checks that it is reachable. It may differ from the configured
- * address, and clients connect to the announced one. Clients dial the announced one.
+ * address, and clients connect to the announced one.
  */
 async function withAnnounced(
   sentinel: SentinelSnapshot,
   snapshot: Snapshot,
-  { servers }: Deployment,
+  { servers, sentinels }: Deployment,
   signal: AbortSignal,
 ): Promise<SentinelSnapshot> {
   const [peerRow] = viewsOfSentinel(snapshot, sentinel);
   const announced = toAddress(peerRow?.get('ip'), peerRow?.get('port'));
-  if (!announced || sameAddress(announced, sentinel.address)) return { ...sentinel, announced };
+  if (!announced || sameAddress(announced, sentinel.address) || !isQueryable(sentinel))
+    return { ...sentinel, announced };
+  const { announcedError } = sentinels.find(({ address }) => sameAddress(address, sentinel.address)) ?? {};
+  if (announcedError)
+    return { ...sentinel, announced, announcedFailure: toConnectionFailure(announcedError) };
   try {
     using _ = await servers.connect('sentinel', announced, { signal });
     return { ...sentinel, announced };

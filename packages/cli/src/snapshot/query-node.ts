@@ -1,5 +1,5 @@
 import { type Reply, ReplyError } from '@switchmaster/core';
-import type { Member } from '../servers/deployment.ts';
+import type { Member } from '../servers/member.ts';
 import { parseReplicaRows } from '../servers/replica-rows.ts';
 import { parseInfo, type Row, toAddress, toRow, toStrings } from '../servers/replies.ts';
 import { type ClientList, emptyClientList } from './client-list.ts';

@@ -1,5 +1,5 @@
 import { checkServerIdentity, type DetailedPeerCertificate } from 'node:tls';
-import { type Member, query } from '../servers/deployment.ts';
+import { type Member, query } from '../servers/member.ts';
 import type { Certificate, ConnectionFailure } from './snapshot.ts';
 import { ReplyError, type Reply } from '@switchmaster/core';
 import { toConnectionFailure } from './connection-failure.ts';

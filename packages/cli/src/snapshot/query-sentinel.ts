@@ -1,6 +1,7 @@
 import { ReplyError, type Reply } from '@switchmaster/core';
-import { query, type Member } from '../servers/deployment.ts';
+import { query, type Member } from '../servers/member.ts';
 import { parseInfo, toAddress, toRow, toRows, toStrings } from '../servers/replies.ts';
+import type { Sentinel } from '../servers/sentinels/discovery.ts';
 import { type ClientList, emptyClientList } from './client-list.ts';
 import { allowsAnonymous } from './query-node.ts';
 import { certificateOf, QueryRunner } from './query-runner.ts';
@@ -9,7 +10,7 @@ import type { SentinelSnapshot } from './snapshot.ts';
 
 /** Collects everything that the rules need from one sentinel. */
 export async function querySentinel(
-  member: Member,
+  member: Sentinel,
   name: string,
   readClients: (member: Member) => Promise<ClientList>,
 ): Promise<SentinelSnapshot> {
@@ -41,7 +42,8 @@ export async function querySentinel(
     missingPermissions,
     allowsAnonymous: allowsAnonymous(defaultUser),
     info: parseInfo(info ?? null),
-    id: typeof id === 'string' ? id : undefined,
+    id: typeof id === 'string' ? id : member.id,
+    isBalanced: member.isBalanced,
     announced: undefined,
     announcedFailure: undefined,
     masterAddress: toAddress(host, port),

@@ -54,6 +54,8 @@ interface ServerSnapshot extends Addressed {
 export interface SentinelSnapshot extends ServerSnapshot {
   readonly kind: 'sentinel';
   readonly id: string | undefined;
+  /** Set if its address is known to lead to other sentinels too. */
+  readonly isBalanced?: boolean | undefined;
   /** The address that the other sentinels report for it. */
   readonly announced: NodeAddress | undefined;
   /** Why that address is unreachable. */
@@ -117,6 +119,17 @@ export function isUnresponsive({ failure }: { readonly failure: ConnectionFailur
 /** The sentinels that respond and monitor this master. */
 export function monitoringSentinels({ sentinels }: Snapshot): SentinelSnapshot[] {
   return sentinels.filter(({ masterAddress }) => masterAddress !== undefined);
+}
+
+/**
+ * The sentinels that count towards a majority. A stopped one is listed under both its configured and its announced address
+ * if DNS does not relate them, as with a forwarded port or a stopped container. It counts once.
+ */
+export function countedSentinels(snapshot: Snapshot): SentinelSnapshot[] {
+  const stopped = snapshot.sentinels.filter(isUnresponsive);
+  const unknownToPeers = stopped.filter((one) => viewsOfSentinel(snapshot, one).length === 0);
+  const duplicates = new Set(unknownToPeers.slice(0, stopped.length - unknownToPeers.length));
+  return snapshot.sentinels.filter((one) => !duplicates.has(one));
 }
 
 /**

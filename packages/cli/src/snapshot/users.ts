@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { ReplyError, type Reply } from '@switchmaster/core';
-import type { Member } from '../servers/deployment.ts';
+import type { Member } from '../servers/member.ts';
 import type { Row } from '../servers/replies.ts';
 import { QueryRunner } from './query-runner.ts';
 

@@ -7,6 +7,8 @@ import {
 } from '../../options/connection.ts';
 import type { Context } from '../../terminal/context.ts';
 import { openDeployment, type TimedOutServers } from '../../servers/deployment.ts';
+import type { ProbedAddresses } from '../../servers/sentinels/balancers.ts';
+import { withoutBalancedCommands } from './balanced-commands.ts';
 import { UsageError } from '../../terminal/errors.ts';
 import { exitCodes } from '../../terminal/exit-code.ts';
 import { checkGuardReadiness } from '../../diagnosis/guard-readiness.ts';
@@ -40,6 +42,7 @@ interface DoctorOptions {
 /** What the checks of several masters share. */
 interface SharedQueries {
   readonly timedOut: TimedOutServers;
+  readonly probed: ProbedAddresses;
   readonly clientListReader: ClientListReader;
 }
 
@@ -96,7 +99,7 @@ export function registerDoctor(program: Command, context: Context): void {
         'NAME_UNKNOWN',
         'The sentinels monitor no master, so no rule could be checked.',
       );
-    const shared: SharedQueries = { timedOut, clientListReader: sharedClientListReader() };
+    const shared: SharedQueries = { timedOut, probed: new Map(), clientListReader: sharedClientListReader() };
     const all: MasterReport[] = [];
     for (let i = 0; i < connections.length; i += concurrency) {
       const batch = connections.slice(i, i + concurrency);
@@ -123,17 +126,18 @@ async function diagnoseMaster(
   connection: ConnectionOptions,
   options: DoctorOptions,
   { signal }: Context,
-  { timedOut, clientListReader }: SharedQueries,
+  { timedOut, probed, clientListReader }: SharedQueries,
 ): Promise<MasterReport> {
   const { guard, node = [] } = options;
-  using deployment = await openDeployment(connection, signal, timedOut);
+  using deployment = await openDeployment(connection, signal, { timedOut, probed });
   const snapshot = sortSnapshot(
     await collectSnapshot(deployment, signal, { extraNodes: node, clientListReader }),
   );
   signal.throwIfAborted();
   const guardFindings =
     guard === true ? [...(await checkGuardPermissions(deployment)), ...checkGuardReadiness(snapshot)] : [];
-  return { snapshot, findings: [...guardFindings, ...runRules(snapshot, chosenRules(options))] };
+  const findings = [...guardFindings, ...runRules(snapshot, chosenRules(options))];
+  return { snapshot, findings: findings.map((one) => withoutBalancedCommands(one, snapshot)) };
 }
 
 /** Without `--rule`, the option's value is `rules` itself. */

@@ -1,5 +1,5 @@
-import { formatAddress, type NodeAddress, ReplyError, sameAddress } from '@switchmaster/core';
-import { query } from '../../servers/deployment.ts';
+import { formatAddress, type NodeAddress, ReplyError, sameAddress, type Servers } from '@switchmaster/core';
+import { query } from '../../servers/member.ts';
 import { list } from '../../terminal/format.ts';
 import { toRow, toStrings } from '../../servers/replies.ts';
 import { awaitReadiness } from './readiness.ts';
@@ -7,26 +7,26 @@ import type { DrillContext, DrillTarget } from './target.ts';
 
 /** Sends `SENTINEL FAILOVER` to one sentinel after another, until a failover may be running. */
 export async function requestFailover(context: DrillContext): Promise<void> {
-  const { sentinels, denied } = await awaitReadiness(context);
+  const { sentinels, servers, denied } = await awaitReadiness(context);
   if (denied.length > 0)
     context.log(`Warning: it is unknown whether every replica has synchronized. Allow ${list(denied)}`);
   let failure: Error | undefined = new Error(
     'no sentinel is connected, so the failover cannot be started. Run "switchmaster doctor"',
   );
-  for (const address of sentinels) {
-    failure = await requestAt(context.target, address);
+  for (const { address } of sentinels) {
+    failure = await requestAt(servers, address);
     if (!failure) return;
   }
   throw failure;
 }
 
 /** Returns the error if this sentinel certainly runs no failover. Throws if the next one could start a second. */
-async function requestAt({ servers, name }: DrillTarget, address: NodeAddress): Promise<Error | undefined> {
+async function requestAt(servers: Servers, address: NodeAddress): Promise<Error | undefined> {
   const connection = await servers.connect('sentinel', address).catch((error: unknown) => error as Error);
   if (connection instanceof Error) return connection;
   using sentinel = connection;
   const label = `sentinel ${formatAddress(address)}`;
-  const reply = await query(sentinel, 'SENTINEL', 'FAILOVER', name).catch((cause: unknown) => {
+  const reply = await query(sentinel, 'SENTINEL', 'FAILOVER', servers.name).catch((cause: unknown) => {
     const message = `${label} did not reply to SENTINEL FAILOVER, but may have started a failover. Run "switchmaster doctor"`;
     throw new Error(message, { cause });
   });

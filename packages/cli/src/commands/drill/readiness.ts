@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatAddress, type NodeAddress, ReplyError } from '@switchmaster/core';
-import { query } from '../../servers/deployment.ts';
+import { formatAddress, ReplyError } from '@switchmaster/core';
+import { query } from '../../servers/member.ts';
 import { parseInfo, toRow, toRows } from '../../servers/replies.ts';
+import type { Sentinel } from '../../servers/sentinels/discovery.ts';
+import { type PolledSentinels, pollSentinels } from '../../servers/sentinels/poll.ts';
 import {
   findObstacle,
   findObstacleAtMaster,
@@ -15,9 +17,8 @@ import { assertSameMaster, type DrillContext, type DrillTarget } from './target.
 
 const pollMs = 250;
 
-export interface Readiness {
-  /** The sentinels that replied. Only these may lead the failover, because each selects from its own list. */
-  readonly sentinels: readonly NodeAddress[];
+/** Has the sentinels that replied. Only these may lead the failover, because each selects from its own list. */
+export interface Readiness extends PolledSentinels {
   /** The denied commands that leave the state of the replicas unknown. */
   readonly denied: readonly string[];
 }
@@ -43,7 +44,8 @@ export async function awaitReadiness({ target, timeoutMs, signal, log }: DrillCo
 }
 
 async function check(target: DrillTarget): Promise<Readiness | Obstacle> {
-  const replies = await queryConnectedSentinels(target);
+  const polled = await pollConnectedSentinels(target);
+  const replies = polled.sentinels.map(toListing);
   const obstacle = findObstacle(replies);
   if (obstacle) return obstacle;
   const replicas = promotableReplicas(replies);
@@ -53,23 +55,22 @@ async function check(target: DrillTarget): Promise<Readiness | Obstacle> {
     return wait(
       `the sentinels can promote ${formatAddress(unlinked)}, but it is unreachable or not synchronized`,
     );
-  if (replies.some(({ isComplete }) => !isComplete)) return await checkUnlisted(target, replies);
-  const sentinels = replies.map(({ address }) => address);
-  return { sentinels, denied: links.includes('denied') ? ['INFO on the nodes'] : [] };
+  if (replies.some(({ isComplete }) => !isComplete)) return await checkUnlisted(target, polled, replies);
+  return { ...polled, denied: links.includes('denied') ? ['INFO on the nodes'] : [] };
 }
 
 /** Only the master can show the state of a replica that the sentinels do not list. */
 async function checkUnlisted(
   target: DrillTarget,
+  polled: PolledSentinels,
   replies: readonly Listing[],
 ): Promise<Readiness | Obstacle> {
-  const sentinels = replies.map(({ address }) => address);
   using master = await target.servers.connect('node', target.master);
   const info = await query(master, 'INFO', 'replication');
   const isCountKnown = replies.some((one) => one.master.has('num-slaves'));
   const denied = isCountKnown ? [] : ['SENTINEL MASTER on the sentinels'];
-  if (info instanceof ReplyError) return { sentinels, denied: [...denied, 'INFO on the nodes'] };
-  return findObstacleAtMaster(parseInfo(info), replies) ?? { sentinels, denied };
+  if (info instanceof ReplyError) return { ...polled, denied: [...denied, 'INFO on the nodes'] };
+  return findObstacleAtMaster(parseInfo(info), replies) ?? { ...polled, denied };
 }
 
 interface Listing extends SentinelReplies {
@@ -78,18 +79,20 @@ interface Listing extends SentinelReplies {
 }
 
 /** Leaves out the sentinels that fail, and throws if all of them do. */
-async function queryConnectedSentinels(target: DrillTarget): Promise<Listing[]> {
-  const connected = target.resolver.topology.sentinels.filter(({ state }) => state === 'connected');
-  const results = await Promise.allSettled(connected.map((address) => querySentinel(target, address)));
-  const replies = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
-  if (replies.length === 0 && results[0]?.status === 'rejected') throw results[0].reason;
-  return replies;
+async function pollConnectedSentinels({ resolver, servers }: DrillTarget): Promise<PolledSentinels> {
+  const known = resolver.topology.sentinels;
+  const connected = known.filter(({ state }) => state === 'connected');
+  const skipped = known.filter((one) => !connected.includes(one));
+  const polled = await pollSentinels(servers, connected, skipped);
+  const sentinels = polled.sentinels.filter(({ error }) => !error);
+  if (sentinels.length === 0 && polled.sentinels[0]?.error) throw polled.sentinels[0].error;
+  return { ...polled, sentinels };
 }
 
-async function querySentinel({ servers, name }: DrillTarget, address: NodeAddress): Promise<Listing> {
-  using sentinel = await servers.connect('sentinel', address);
-  const master = toRow(await query(sentinel, 'SENTINEL', 'MASTER', name));
-  const reply = await query(sentinel, 'SENTINEL', 'REPLICAS', name);
-  const isComplete = Array.isArray(reply) && reply.length >= Number(master.get('num-slaves') ?? Infinity);
-  return { address, master, replicas: toRows(reply), isComplete };
+function toListing({ address, replies }: Sentinel): Listing {
+  const master = toRow(replies.master);
+  const replicas = toRows(replies.replicas);
+  const isComplete =
+    Array.isArray(replies.replicas) && replicas.length >= Number(master.get('num-slaves') ?? Infinity);
+  return { address, master, replicas, isComplete };
 }

@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { formatAddress, type NodeAddress, ReplyError, sameAddress } from '@switchmaster/core';
-import { query } from '../../servers/deployment.ts';
+import { query } from '../../servers/member.ts';
 import { isRowOf } from '../../snapshot/snapshot.ts';
 import { isReplicating, parseReplicaRows } from '../../servers/replica-rows.ts';
 import { parseInfo, type Row, toAddress } from '../../servers/replies.ts';

@@ -55,7 +55,7 @@ export async function openTarget(
   const close = (): Promise<void> => resolver.close();
   try {
     const [found] = await Promise.allSettled([resolver.master({ signal: AbortSignal.timeout(10_000) })]);
-    const sentinels = await querySentinels(servers, resolver.topology.sentinels);
+    const { sentinels } = await querySentinels(servers, resolver.topology.sentinels);
     // Checked first, because a pause is the likely reason for a missing master.
     const pause = findPause(sentinels);
     if (pause) throw new UsageError(formatPause(pause));

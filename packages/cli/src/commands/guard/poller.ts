@@ -12,14 +12,12 @@ import type { GuardLog, SentinelSettings } from './log.ts';
 export class SettingsPoller implements Disposable {
   /** `undefined` until a sentinel has replied. */
   settings: SentinelSettings | undefined;
-  readonly #servers: Servers;
   readonly #resolver: Resolver;
   readonly #log: GuardLog;
   readonly #dryRun: boolean;
   readonly #timer: PauseTimer;
 
   constructor(servers: Servers, resolver: Resolver, log: GuardLog, dryRun: boolean) {
-    this.#servers = servers;
     this.#resolver = resolver;
     this.#log = log;
     this.#dryRun = dryRun;
@@ -34,7 +32,7 @@ export class SettingsPoller implements Disposable {
     this.#log.settings(this.settings);
     if (this.#dryRun || !status.pause || status.remainingMs > 0) return;
     const { name, topology } = this.#resolver;
-    const failures = await endPause(this.#servers, name, status.pause.changes, topology.verified);
+    const failures = await endPause(status.servers, name, status.pause.changes, topology.verified);
     for (const failure of failures)
       this.#log.error(
         'FAILED',

@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createServers, type Servers } from '@switchmaster/core';
 import { type Command, InvalidArgumentError } from 'commander';
 import { confirm, requireConsent } from '../../terminal/confirm.ts';
 import {
@@ -61,7 +62,7 @@ export function registerPause(program: Command, context: Context): void {
       deployment[Symbol.dispose]();
     }
     if (options.wait !== true || context.exitCode !== exitCodes.ok) return;
-    await awaitExpiry(deployment, context.signal);
+    await awaitExpiry(createServers(connection), deployment, context.signal);
     context.mustFinish = true;
     context.exitCode = await resumeAfterWait(connection, context.signal.aborted, output);
   });
@@ -120,10 +121,12 @@ async function pause(
 }
 
 /** Returns when the pause has expired or was ended elsewhere, or when `signal` fires. */
-async function awaitExpiry({ servers, sentinels }: Deployment, signal: AbortSignal): Promise<void> {
+async function awaitExpiry(servers: Servers, { sentinels }: Deployment, signal: AbortSignal): Promise<void> {
   using timer = new PauseTimer(servers);
+  // A load balancer still works after every sentinel has restarted with a new IP address.
+  const addresses = [...sentinels.map(({ address }) => address), ...servers.sentinels];
   while (!signal.aborted) {
-    const { sentinels: replied, remainingMs } = await timer.poll(sentinels.map(({ address }) => address));
+    const { sentinels: replied, remainingMs } = await timer.poll(addresses);
     if (replied.length > 0 && remainingMs === 0) return;
     await sleep(Math.min(pausePollMs, remainingMs || pausePollMs), undefined, { signal }).catch(() => {});
   }

@@ -68,7 +68,7 @@ export async function logPauses(
 ): Promise<void> {
   let wasPaused = false;
   while (!signal.aborted) {
-    const sentinels = await querySentinels(servers, resolver.topology.sentinels);
+    const { sentinels } = await querySentinels(servers, resolver.topology.sentinels);
     const pause = findPause(sentinels);
     if (sentinels.length > 0 && wasPaused !== (pause !== undefined)) {
       wasPaused = pause !== undefined;

@@ -1,12 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  addressKey,
-  createServers,
-  formatAddress,
-  isSwitchmasterError,
-  ReplyError,
-  type Servers,
-} from '@switchmaster/core';
+import { addressKey, formatAddress, isSwitchmasterError, ReplyError, type Servers } from '@switchmaster/core';
 import type { Command } from 'commander';
 import { confirm, requireConsent } from '../../terminal/confirm.ts';
 import {
@@ -38,6 +31,7 @@ import {
   endOutage,
   type Recovery,
   recoveryFor,
+  type RepairSnapshot,
   restartFinding,
   stuckFinding,
   takeSnapshot,
@@ -59,7 +53,7 @@ interface Run {
 }
 
 type State =
-  | { readonly kind: 'stable'; readonly snapshot: Snapshot }
+  | { readonly kind: 'stable'; readonly snapshot: RepairSnapshot }
   | { readonly kind: 'outage'; readonly recovery: Recovery }
   | { readonly kind: 'blocked'; readonly reason: string };
 
@@ -158,8 +152,7 @@ async function awaitState({ connection, context, output }: Run, mayPromote: bool
     const finding = stuckFinding(snapshot) ?? restartFinding(snapshot);
     if (finding) return { kind: 'blocked', reason: `${finding.what} ${finding.todo}` };
     const master = masterOf(snapshot);
-    const reason =
-      repairBlocker(snapshot) ?? (master && (await runningSwitchover(createServers(connection), master)));
+    const reason = repairBlocker(snapshot) ?? (master && (await runningSwitchover(snapshot.servers, master)));
     if (reason === undefined) return { kind: 'stable', snapshot };
     // The master replied with an error, such as a rejected password. Waiting would not help.
     if (master && !isQueryable(master) && !isUnresponsive(master))
@@ -196,9 +189,8 @@ async function runningSwitchover(servers: Servers, { address }: NodeSnapshot): P
  * Applies the fixes, then runs `CLIENT UNPAUSE` on the nodes. In this order, a second master is demoted before it can
  * accept writes again. Returns a message for each failure.
  */
-async function applyFixes(run: Run, fixes: readonly Fix[], snapshot: Snapshot): Promise<string[]> {
-  const { name, nodes } = snapshot;
-  const servers = createServers(run.connection);
+async function applyFixes(run: Run, fixes: readonly Fix[], snapshot: RepairSnapshot): Promise<string[]> {
+  const { name, nodes, servers } = snapshot;
   const failures: string[] = [];
   // A second master that could not be demoted stays paused, because its writes would be lost.
   const stillPaused = new Set<string>();

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createServers, formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
+import { formatAddress, type NodeAddress, sameAddress, type Servers } from '@switchmaster/core';
 import type { ConnectionOptions } from '../../servers/connection-options.ts';
 import { openDeployment } from '../../servers/deployment.ts';
 import { type Command, formatCommand, nodePassword } from '../../diagnosis/advice.ts';
@@ -14,6 +14,11 @@ import { type Diagnosis, runRules } from '../../diagnosis/run-rules.ts';
 import { masterOf, type Snapshot, sortSnapshot } from '../../snapshot/snapshot.ts';
 import { overrideDownAfter, setDownAfter } from '../../temporary-settings/down-after.ts';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
+
+/** A snapshot, and the means to reach the sentinels that it describes. */
+export interface RepairSnapshot extends Snapshot {
+  readonly servers: Servers;
+}
 
 /** The doctor's commands for ending an outage. */
 export interface Recovery {
@@ -60,11 +65,11 @@ function secondMasterFinding(snapshot: Snapshot): Pick<Diagnosis, 'what' | 'todo
   );
 }
 
-export async function takeSnapshot(options: ConnectionOptions, signal: AbortSignal): Promise<Snapshot> {
+export async function takeSnapshot(options: ConnectionOptions, signal: AbortSignal): Promise<RepairSnapshot> {
   using deployment = await openDeployment(options, signal);
   const snapshot = await collectSnapshot(deployment, signal);
   signal.throwIfAborted();
-  return sortSnapshot(snapshot);
+  return { ...sortSnapshot(snapshot), servers: deployment.servers };
 }
 
 /**
@@ -76,8 +81,8 @@ export async function endOutage(
   confirmed: Recovery,
   signal: AbortSignal,
 ): Promise<string[]> {
-  const recheck = async (running?: Recovery): Promise<Recovery> => {
-    const current = recoveryFor(await takeSnapshot(options, signal));
+  const recheck = (snapshot: Snapshot, running?: Recovery): Recovery => {
+    const current = recoveryFor(snapshot);
     // The commands that have already run may make a question obsolete, such as the one about `replica-priority 0`. So
     // only check that no new question has come up.
     const questions = current?.question?.split(/(?<=\?) /) ?? [];
@@ -87,20 +92,23 @@ export async function endOutage(
     throw new Error('The deployment has changed, so nothing was promoted. Run "switchmaster doctor".');
   };
   const failures: string[] = [];
-  let cleanup: readonly Command[] = [];
+  let cleanUp: (() => Promise<string[]>) | undefined;
   try {
-    const running = await recheck();
-    const { commands, snapshot } = running;
+    const snapshot = await takeSnapshot(options, signal);
+    const running = recheck(snapshot);
+    const { commands } = running;
     const password = sentinelNodePassword(snapshot, options);
     if (password === undefined && commands.some(({ args }) => args.includes(nodePassword)))
       return [
         'The password that the sentinels use for the nodes is unknown. Run the commands that "switchmaster doctor" prints.',
       ];
-    cleanup = commands.filter(({ isCleanup }) => isCleanup);
+    cleanUp = () => sendCleanup(snapshot.servers, commands);
     for (const command of commands.filter(({ isCleanup }) => !isCleanup)) {
-      if (command.afterMs !== undefined)
-        await sleep(command.afterMs, undefined, { signal }).then(() => recheck(running));
-      const failure = await send(options, command, password);
+      if (command.afterMs !== undefined) {
+        await sleep(command.afterMs, undefined, { signal });
+        recheck(await takeSnapshot(options, signal), running);
+      }
+      const failure = await send(snapshot.servers, command, password);
       if (failure !== undefined) failures.push(failure);
       // Stop if a command on a node fails, because later commands depend on it. Continue if a command on a sentinel
       // fails: stopping between `SENTINEL REMOVE` and `SENTINEL MONITOR` would leave the master unmonitored.
@@ -109,9 +117,14 @@ export async function endOutage(
   } catch (error) {
     failures.push((error as Error).message);
   }
-  for (const command of cleanup) {
+  return [...failures, ...((await cleanUp?.()) ?? [])];
+}
+
+async function sendCleanup(servers: Servers, commands: readonly Command[]): Promise<string[]> {
+  const failures: string[] = [];
+  for (const command of commands.filter(({ isCleanup }) => isCleanup)) {
     await sleep(command.afterMs ?? 0);
-    const failure = await send(options, command);
+    const failure = await send(servers, command);
     if (failure !== undefined) failures.push(failure);
   }
   return failures;
@@ -124,21 +137,13 @@ export function isSameMethod(current: Recovery, running: Recovery): boolean {
 }
 
 /** Returns the failure, if any. */
-async function send(
-  options: ConnectionOptions,
-  command: Command,
-  password = '',
-): Promise<string | undefined> {
+async function send(servers: Servers, command: Command, password = ''): Promise<string | undefined> {
   const { at, args } = command;
-  using server = new ReconnectingConnection(
-    createServers(options),
-    args[0] === 'SENTINEL' ? 'sentinel' : 'node',
-    at,
-  );
+  using server = new ReconnectingConnection(servers, args[0] === 'SENTINEL' ? 'sentinel' : 'node', at);
   try {
     if (args.length === 5 && args[3] === 'down-after-milliseconds') {
       // This saves the original value on the sentinel, so that it survives a kill of this process.
-      await (command.isCleanup ? setDownAfter : overrideDownAfter)(server, options.name, Number(args[4]));
+      await (command.isCleanup ? setDownAfter : overrideDownAfter)(server, servers.name, Number(args[4]));
     } else {
       await server.request(...args.map((arg) => (arg === nodePassword ? password : arg)));
     }

@@ -1,5 +1,6 @@
 import { formatAddress } from '@switchmaster/core';
 import {
+  countedSentinels,
   hasFlag,
   type NodeSnapshot,
   type Snapshot,
@@ -32,7 +33,7 @@ export function preflightBlockers(snapshot: Snapshot, master: NodeSnapshot, coor
 }
 
 function checkSentinels(snapshot: Snapshot, master: NodeSnapshot): string[] {
-  const { sentinels } = snapshot;
+  const sentinels = countedSentinels(snapshot);
   const reachable = monitoringSentinels(snapshot);
   const reasons = reachable
     .filter(({ masterAddress }) => !isSameAddress(masterAddress, master.address))

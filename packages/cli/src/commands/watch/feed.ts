@@ -11,21 +11,20 @@ import {
 } from '@switchmaster/core';
 import type { ConnectionOptions } from '../../options/connection.ts';
 import { toAddress, toStrings } from '../../servers/replies.ts';
-import { channels } from './channels.ts';
+import { Subscriptions } from './subscriptions.ts';
 import { clockMs, type WatchEvent } from '../../terminal/event.ts';
 
-const redialMs = 1000;
 const roleIntervalMs = 50;
 /** How long to watch for the demotion of an old master. Sentinels demote it about ten seconds after the promotion. */
 const demotionMs = 60_000;
 
 /** Merges the events of the resolver and of all sentinels for one master. */
 export class Feed implements AsyncDisposable {
+  readonly subscriptions: Subscriptions;
   readonly #resolver: Resolver;
   readonly #servers: Servers;
   readonly #emit: (event: WatchEvent) => void;
   readonly #closing = new AbortController();
-  readonly #subscribed = new Set<string>();
   #downNodes: readonly NodeAddress[] = [];
 
   constructor(options: ConnectionOptions, emit: (event: WatchEvent) => void) {
@@ -36,9 +35,10 @@ export class Feed implements AsyncDisposable {
     this.#emit = (event) => {
       if (!this.#closing.signal.aborted) emit(event);
     };
+    this.subscriptions = new Subscriptions(this.#servers, this.#emit, this.#closing.signal);
     this.#resolver.on('topology', () => {
       this.#emit({ type: 'topology', at: clockMs(), topology: this.topology });
-      this.#listenToAll();
+      this.subscriptions.setResolved(this.#resolver.topology.sentinels);
     });
     this.#resolver.on('hold', (event) => this.#emit({ type: 'hold', ...event }));
     this.#resolver.on('release', (event) => this.#emit({ type: 'release', ...event }));
@@ -50,7 +50,7 @@ export class Feed implements AsyncDisposable {
     this.#resolver.on('error', ({ code, message }) =>
       emit({ type: 'trouble', at: clockMs(), code, message }),
     );
-    this.#listenToAll();
+    this.subscriptions.setResolved(this.#resolver.topology.sentinels);
   }
 
   get topology(): Resolver['topology'] {
@@ -89,37 +89,6 @@ export class Feed implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closing.abort();
     await this.#resolver.close();
-  }
-
-  #listenToAll(): void {
-    for (const { host, port } of this.#resolver.topology.sentinels) {
-      const address = { host, port };
-      if (this.#subscribed.has(addressKey(address))) continue;
-      this.#subscribed.add(addressKey(address));
-      void this.#listen(address).catch(() => {});
-    }
-  }
-
-  /** Keeps a subscription open until the feed is closed or the resolver no longer lists the sentinel. */
-  async #listen(address: NodeAddress): Promise<void> {
-    const { signal } = this.#closing;
-    const isKnown = (): boolean => this.#resolver.topology.sentinels.some((one) => sameAddress(one, address));
-    while (isKnown()) {
-      await this.#subscribe(address).catch(() => {});
-      await sleep(redialMs, undefined, { signal, ref: false });
-    }
-    this.#subscribed.delete(addressKey(address));
-  }
-
-  /** Resolves when the connection is lost. */
-  async #subscribe(sentinel: NodeAddress): Promise<void> {
-    const { signal } = this.#closing;
-    using connection = await this.#servers.connect('sentinel', sentinel, { signal });
-    const lost = new Promise<void>((resolve) => connection.onClose(() => resolve()));
-    await connection.subscribe(channels, (channel, payload) => {
-      this.#emit({ type: 'event', at: clockMs(), sentinel, channel, payload });
-    });
-    await lost;
   }
 
   async #awaitDemotion(address: NodeAddress, master: NodeAddress): Promise<void> {

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type NodeAddress, sameAddress } from '@switchmaster/core';
 import type { ConnectionOptions } from '../../options/connection.ts';
 import { openDeployment } from '../../servers/deployment.ts';
+import type { ProbedAddresses } from '../../servers/sentinels/balancers.ts';
 import {
   type ClientListReader,
   readClientList,
@@ -38,8 +39,9 @@ export async function checkHealth(
   options: ConnectionOptions,
   signal: AbortSignal,
   inOutage: ClientListReader = readClientList,
+  probed: ProbedAddresses = new Map(),
 ): Promise<Health> {
-  using deployment = await openDeployment(options, signal);
+  using deployment = await openDeployment(options, signal, { probed });
   const collect = (clientListReader: ClientListReader): Promise<Snapshot> =>
     collectSnapshot(deployment, signal, { clientListReader });
   const first = await collect(skipClientList);
@@ -76,14 +78,16 @@ export async function pollHealth(
   let hasHeadline = false;
   // `CLIENT LIST` blocks a busy server, so it is read once per outage.
   let inOutage = sharedClientListReader();
+  const probed: ProbedAddresses = new Map();
   while (!signal.aborted) {
     // A failed check is not reported here, because the feed's resolver emits the same connection errors.
-    const health = await checkHealth(options, signal, inOutage).catch(() => undefined);
+    const health = await checkHealth(options, signal, inOutage, probed).catch(() => undefined);
     if (signal.aborted) return;
     if (health && masterState(health.snapshot) === 'healthy') inOutage = sharedClientListReader();
     if (health) {
       emitHeadline(health.headline);
       feed.markDown(health.downNodes);
+      feed.subscriptions.setChecked(health.snapshot.sentinels);
       hasHeadline = true;
     } else if (hasHeadline) {
       emitHeadline(unknownHeadline);

@@ -1,5 +1,6 @@
 import { formatAddress } from '@switchmaster/core';
 import {
+  countedSentinels,
   isQueryable,
   monitoringSentinels,
   type SentinelSnapshot,
@@ -22,19 +23,21 @@ export function checkedSentinels(snapshot: Snapshot): SentinelSnapshot[] {
 }
 
 export function uncheckedSentinels(snapshot: Snapshot): UncheckedSentinels {
-  const labels = snapshot.sentinels.flatMap((one) => {
+  const sentinels = countedSentinels(snapshot);
+  const labels = sentinels.flatMap((one) => {
     const denied = deniedCommand(one);
     if (denied !== undefined) return `${formatAddress(one.address)} (${denied} is denied)`;
     return isQueryable(one) ? [] : formatAddress(one.address);
   });
   const total = sentinelCount(snapshot);
-  const unlisted = total - snapshot.sentinels.length;
+  const unlisted = total - sentinels.length;
   const others = `${unlisted} of the ${total} sentinels (SENTINEL SENTINELS is denied, so pass each with --sentinel)`;
   return { count: labels.length + unlisted, labels: unlisted > 0 ? [...labels, others] : labels };
 }
 
 /** Includes the sentinels that were not discovered, because `SENTINEL SENTINELS` is denied. */
-export function sentinelCount({ sentinels }: Snapshot): number {
+export function sentinelCount(snapshot: Snapshot): number {
+  const sentinels = countedSentinels(snapshot);
   const counts = sentinels
     .filter(({ deniedCommands }) => deniedCommands.includes('SENTINEL SENTINELS'))
     .map(({ master }) => (toNumber(master.get('num-other-sentinels')) ?? 0) + 1);

@@ -20,7 +20,7 @@ export interface Pause {
 }
 
 /** A sentinel and its reply to `SENTINEL MASTER`. */
-export type SentinelState = Pick<SentinelSnapshot, 'address' | 'master'>;
+export type SentinelState = Pick<SentinelSnapshot, 'address' | 'id' | 'master'>;
 
 export function pauseOf(snapshot: Snapshot): Pause | undefined {
   return findPause(monitoringSentinels(snapshot));

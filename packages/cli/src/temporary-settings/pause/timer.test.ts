@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { aSentinel, masterRow } from '../../../test/healthy-snapshot.ts';
 import type { SentinelState } from './state.ts';
-import { PauseStarts } from './timer.ts';
+import { keyOf, PauseStarts } from './timer.ts';
 
 const halfAnHour = 1_800_000;
 const polled = (...values: number[]): SentinelState[] =>
@@ -34,7 +34,7 @@ test.each([
 ])('the remaining time accounts for %s between two polls', (_, values, expected) => {
   const starts = new PauseStarts();
   starts.remainingMs(polled(1_800_500), 0);
-  for (const value of values) starts.onSet(aSentinel(1).address, value);
+  for (const value of values) starts.onSet(keyOf(aSentinel(1), polled(value)), value);
   expect(starts.remainingMs(polled(1_800_500), 9000)).toBe(expected);
 });
 
@@ -42,4 +42,18 @@ test('a sentinel that missed a resume does not shorten the next pause', () => {
   const starts = new PauseStarts();
   starts.remainingMs(polled(1_800_500, 5000), 0);
   expect(starts.remainingMs(polled(1_800_500, 1_800_500), halfAnHour)).toBe(halfAnHour);
+});
+
+test('a pause keeps its start if the sentinel is polled at another address', () => {
+  const starts = new PauseStarts();
+  starts.remainingMs(polled(1_800_500), 0);
+  const moved = polled(1_800_500).map((one) => ({ ...one, address: { host: 'service', port: 26_379 } }));
+  expect(starts.remainingMs(moved, halfAnHour)).toBe(0);
+});
+
+test('sentinels with the same ID are timed separately', () => {
+  const starts = new PauseStarts();
+  const copies = polled(1_800_500, 5000).map((one) => ({ ...one, id: 'copied' }));
+  starts.remainingMs(copies, 0);
+  expect(starts.remainingMs(copies, halfAnHour)).toBe(0);
 });

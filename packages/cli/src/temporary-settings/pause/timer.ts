@@ -1,24 +1,36 @@
 import { addressKey, type NodeAddress, type ServerConnection, type Servers } from '@switchmaster/core';
 import { decodePause } from '@switchmaster/core/internal';
-import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
-import { queryMaster } from '../down-after.ts';
+import { toRow } from '../../servers/replies.ts';
+import { pollSentinels } from '../../servers/sentinels/poll.ts';
 import { type Change, findPause, type Pause, type SentinelState } from './state.ts';
 
 /** How often long-running commands check for a pause. */
 export const pausePollMs = 10_000;
 
+export interface SentinelStates {
+  /** The sentinels that replied. */
+  readonly sentinels: readonly SentinelState[];
+  /** Connects to these sentinels again. */
+  readonly servers: Servers;
+}
+
 /** Queries `SENTINEL MASTER` on each sentinel, and leaves out those that fail. */
 export async function querySentinels(
   servers: Servers,
   addresses: readonly NodeAddress[],
-): Promise<SentinelState[]> {
-  const results = await Promise.allSettled(
-    addresses.map(async ({ host, port }) => {
-      using sentinel = new ReconnectingConnection(servers, 'sentinel', { host, port });
-      return { address: sentinel.address, master: await queryMaster(sentinel, servers.name) };
-    }),
-  );
-  return results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+): Promise<SentinelStates> {
+  const polled = await pollSentinels(servers, addresses);
+  const states = polled.sentinels.map(({ address, id, replies }) => ({
+    address,
+    id,
+    master: toRow(replies.master),
+  }));
+  return { servers: polled.servers, sentinels: states.filter(({ master }) => master.size > 0) };
+}
+
+/** Behind a load balancer, a sentinel's address changes between polls. Its ID is unique unless its file was copied. */
+export function keyOf({ id, address }: SentinelState, all: readonly SentinelState[]): string {
+  return id !== undefined && all.filter((one) => one.id === id).length === 1 ? id : addressKey(address);
 }
 
 /** When each sentinel's pause was first seen. Sentinels do not record when it started. */
@@ -28,7 +40,7 @@ export class PauseStarts {
   /** Records a poll of the sentinels, and returns the time until the pause has expired on all of them. */
   remainingMs(sentinels: readonly SentinelState[], now: number): number {
     const remaining = sentinels.map((sentinel) => {
-      const key = addressKey(sentinel.address);
+      const key = keyOf(sentinel, sentinels);
       const { changes: [change] = [], lengthMs = 0 } = findPause([sentinel]) ?? {};
       const known = this.#starts.get(key);
       const seenAt = known && known.change.from === change?.from ? known.seenAt : now;
@@ -43,10 +55,10 @@ export class PauseStarts {
    * Handles a change of `down-after-milliseconds` between two polls. The start time is forgotten if the change ends or
    * renews the pause, but not if it only sets a temporary value.
    */
-  onSet(sentinel: NodeAddress, downAfterMs: number): void {
-    const { from, to } = this.#starts.get(addressKey(sentinel))?.change ?? {};
+  onSet(key: string, downAfterMs: number): void {
+    const { from, to } = this.#starts.get(key)?.change ?? {};
     const isRenewed = downAfterMs !== from && decodePause(downAfterMs) !== undefined;
-    if (downAfterMs === to || isRenewed) this.#starts.delete(addressKey(sentinel));
+    if (downAfterMs === to || isRenewed) this.#starts.delete(key);
   }
 
   clear(): void {
@@ -54,9 +66,7 @@ export class PauseStarts {
   }
 }
 
-export interface PauseStatus {
-  /** The sentinels that replied. */
-  readonly sentinels: readonly SentinelState[];
+export interface PauseStatus extends SentinelStates {
   readonly pause: Pause | undefined;
   readonly remainingMs: number;
 }
@@ -75,28 +85,30 @@ export class PauseTimer implements Disposable {
   }
 
   async poll(addresses: readonly NodeAddress[], now: number = performance.now()): Promise<PauseStatus> {
-    const sentinels = await querySentinels(this.#servers, addresses);
+    const { sentinels, servers } = await querySentinels(this.#servers, addresses);
     const pause = findPause(sentinels);
-    if (pause) await Promise.allSettled(sentinels.map(({ address }) => this.#subscribe(address)));
+    if (pause)
+      await Promise.allSettled(
+        sentinels.map((one) => this.#subscribe(servers, one.address, keyOf(one, sentinels))),
+      );
     else this[Symbol.dispose]();
-    return { sentinels, pause, remainingMs: this.#starts.remainingMs(sentinels, now) };
+    return { sentinels, servers, pause, remainingMs: this.#starts.remainingMs(sentinels, now) };
   }
 
   [Symbol.dispose](): void {
     for (const connection of this.#subscriptions.values()) connection.close();
   }
 
-  async #subscribe(address: NodeAddress): Promise<void> {
-    const key = addressKey(address);
+  async #subscribe(servers: Servers, address: NodeAddress, key: string): Promise<void> {
     const existing = this.#subscriptions.get(key);
     // The `PING` keeps firewalls from dropping the idle connection, and detects a connection that was dropped.
     if (existing) {
       await existing.request('PING');
       return;
     }
-    const connection = await this.#servers.connect('sentinel', address);
+    const connection = await servers.connect('sentinel', address);
     try {
-      await connection.subscribe(['+set'], (_, payload) => this.#onSet(address, payload));
+      await connection.subscribe(['+set'], (_, payload) => this.#onSet(key, payload));
     } catch (error) {
       connection.close();
       throw error;
@@ -110,8 +122,8 @@ export class PauseTimer implements Disposable {
     });
   }
 
-  #onSet(sentinel: NodeAddress, payload: string): void {
+  #onSet(key: string, payload: string): void {
     const [, name, value] = /^master (.*) \S+ \d+ down-after-milliseconds (\d+)$/.exec(payload) ?? [];
-    if (name === this.#servers.name) this.#starts.onSet(sentinel, Number(value));
+    if (name === this.#servers.name) this.#starts.onSet(key, Number(value));
   }
 }
