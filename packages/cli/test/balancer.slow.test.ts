@@ -84,8 +84,14 @@ describe.each([
     for (const now of [0, pausedMs]) await poller.poll(now);
   }
 
+  /** The sentinels do not list the new master, so `repair` must reconfigure each of them. */
   async function promoteByHand(): Promise<void> {
     const [master, replica] = cluster.nodes as [ClusterNode, ClusterNode];
+    await replica.command('CONFIG', 'SET', 'replica-announced', 'no');
+    for (const one of cluster.sentinelHandles)
+      await eventually(async () =>
+        expect(await one.command('SENTINEL', 'REPLICAS', cluster.name)).toEqual([]),
+      );
     await replica.command('REPLICAOF', 'NO', 'ONE');
     await master.command('REPLICAOF', replica.host, replica.port);
   }
@@ -114,7 +120,7 @@ describe.each([
 
   test.each([
     { command: 'pause', act: () => run('pause'), expectedMs: pausedMs },
-    { command: 'pause --wait', act: pauseAndInterrupt },
+    { command: 'pause --wait', prepare: pauseDirectly, act: pauseAndInterrupt },
     { command: 'resume', prepare: pauseDirectly, act: () => run('resume') },
     { command: 'guard', prepare: pauseDirectly, act: guardUntilExpiry },
     { command: 'repair', prepare: pauseDirectly, act: () => run('repair', '--yes') },
