@@ -1,15 +1,20 @@
 import dns from 'node:dns';
 import { setMaxListeners } from 'node:events';
-import { createServers, formatAddress, type NodeAddress } from '@switchmaster/core';
+import { createResolver, createServers, formatAddress, type NodeAddress } from '@switchmaster/core';
 import { loopback, requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { eventually, type FakeSentinel, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { requestFailover } from '../src/commands/drill/failover.ts';
 import { openTarget } from '../src/commands/drill/target.ts';
+import { GuardLog } from '../src/commands/guard/log.ts';
+import { SettingsPoller } from '../src/commands/guard/poller.ts';
 import { Subscriptions } from '../src/commands/watch/subscriptions.ts';
 import type { ConnectionOptions } from '../src/servers/connection-options.ts';
 import { openDeployment } from '../src/servers/deployment.ts';
+import { KnownBalancers } from '../src/servers/sentinels/balancers.ts';
 import { countedSentinels } from '../src/snapshot/snapshot.ts';
+import { createOutput } from '../src/terminal/output.ts';
+import { aContext } from './program.ts';
 import { type Balancer, startBalancer } from './balancer.ts';
 import { assertNoLeaks, longTimeoutFlag, longTimeouts, optionsFor, takeSnapshot } from './doctor-support.ts';
 import { cli } from './switchover-support.ts';
@@ -69,6 +74,24 @@ function resolveTo(...ips: string[]): () => number {
   onTestFinished(() => spy.mockRestore());
   return () => spy.mock.calls.filter(([host]) => host === 'sentinel.test').length;
 }
+/** Two sentinels of another deployment with the same master name. The first replies late, so the resolver rejects it. */
+async function startForeign(): Promise<[FakeSentinel, FakeSentinel]> {
+  const master = await startFakeNode();
+  const peer = await startFakeSentinel({ master });
+  const listed = await startFakeSentinel({ master, others: [peer] });
+  started.push(listed, peer, master);
+  listed.hang();
+  const isQueried = ({ received }: FakeSentinel): boolean =>
+    received.some(({ args }) => args[1] === 'SENTINELS');
+  void eventually(() => sentinels.every(isQueried)).then(() => listed.resume());
+  return [listed, peer];
+}
+
+function routeToFailedSentinel(): void {
+  sentinels[2].reply('*', 'not RESP\r\n');
+  balancer.route(2);
+}
+
 const named = (): NodeAddress => ({ host: 'sentinel.test', port: sentinels[0].port });
 
 describe('the address of a sentinel', () => {
@@ -119,11 +142,12 @@ describe('the address of a sentinel', () => {
 
   it('is probed once by a command that opens several deployments', async () => {
     balancer.route(0);
-    const probed = new Map<string, Promise<boolean>>();
-    (await openDeployment(through(balancer), signal, { probed }))[Symbol.dispose]();
+    const balancers = new KnownBalancers();
+    (await openDeployment(through(balancer), signal, { balancers }))[Symbol.dispose]();
     const before = sentinels[0].accepted;
-    (await openDeployment(through(balancer), signal, { probed }))[Symbol.dispose]();
-    expect(sentinels[0].accepted).toBe(before + 1);
+    (await openDeployment(through(balancer), signal, { balancers }))[Symbol.dispose]();
+    // One connection to the configured address, and one to the announced one.
+    expect(sentinels[0].accepted).toBe(before + 2);
   });
 
   it('is dialed once if it is announced but unusable', async () => {
@@ -145,9 +169,9 @@ describe('a new connection to a sentinel', () => {
     return await connection.request('SENTINEL', 'MYID');
   }
 
-  it('uses the announced address once the configured one leads elsewhere', async () => {
+  it('uses the announced address if that has reached the same process', async () => {
     balancer.route(0);
-    expect(await reconnectAfter(() => balancer.route(1))).toBe(sentinels[0].id);
+    expect(await reconnectAfter(routeToFailedSentinel)).toBe(sentinels[0].id);
   });
 
   it.each([
@@ -190,6 +214,70 @@ describe('a new connection to a sentinel', () => {
     const before = sentinels[0].received.length;
     (await deployment.servers.connect('sentinel', address())).close();
     expect(sentinels[0].received.slice(before).map(({ text }) => text)).not.toContain('SENTINEL MYID');
+  });
+});
+
+describe('pause --wait, if the load balancer routes to a failed sentinel in the end,', () => {
+  function interruptAfter(change: () => void): ReturnType<typeof cli> {
+    for (const one of sentinels) one.reply('sentinel set', '+OK\r\n');
+    const interrupt = new AbortController();
+    const onOutput = (): void => {
+      routeToFailedSentinel();
+      change();
+      interrupt.abort();
+    };
+    return cli(['pause', '--wait', ...flags()], { signal: interrupt.signal, onOutput });
+  }
+
+  it('resumes at the addresses that it has found before', async () => {
+    expect((await interruptAfter(() => {})).stdout).toContain('"verdict":"resumed"');
+  });
+
+  it('says that the pause lasts if one of those has another sentinel', async () => {
+    const { stderr } = await interruptAfter(() => sentinels[0].reply('sentinel myid', '+other\r\n'));
+    expect(stderr).toContain('Still paused');
+  });
+});
+
+describe('the guard', () => {
+  /** Pauses `paused`, and returns the log of a guard until the pause has expired. */
+  async function expire(
+    options: ConnectionOptions,
+    paused: readonly FakeSentinel[],
+    lost = 0,
+  ): Promise<string> {
+    for (const one of paused) {
+      one.group('mymaster').fields = { 'down-after-milliseconds': 600_500 };
+      one.reply('sentinel set', '+OK\r\n');
+    }
+    await using resolver = createResolver(options);
+    resolver.on('error', () => {});
+    await resolver.master();
+    const { context, written } = aContext();
+    using poller = new SettingsPoller(
+      createServers(options),
+      resolver,
+      new GuardLog(resolver, createOutput(context, {})),
+      false,
+    );
+    for (const now of [0, 600_000]) {
+      await eventually(() =>
+        expect(resolver.topology.sentinels.filter(({ state }) => state === 'lost')).toHaveLength(lost),
+      );
+      await poller.poll(now);
+    }
+    return written.stdout;
+  }
+
+  it('says if it has not ended a pause on every sentinel', async () => {
+    for (const one of sentinels) one.reply('sentinel sentinels', '-NOPERM no permissions\r\n');
+    balancer.route(0);
+    expect(await expire(through(balancer), sentinels)).toContain('at 1 of 3 sentinels');
+  });
+
+  it('does not end the pause of another deployment', async () => {
+    const foreign = await startForeign();
+    expect(await expire(through(...sentinels, foreign[0]), foreign, 1)).not.toContain('expired');
   });
 });
 
@@ -290,6 +378,23 @@ it('pause --wait still polls the load balancer after all announced addresses are
   const { stdout } = await cli(['pause', '--wait', ...flags()], { onOutput });
   await stopping;
   expect(stdout).toContain('"verdict":"resumed"');
+});
+
+it('watch prints the events of sentinels that share an ID', async () => {
+  const closing = new AbortController();
+  onTestFinished(() => closing.abort());
+  const emit = vi.fn<(event: unknown) => void>();
+  for (const one of sentinels) {
+    one.reply('sentinel myid', '+copied\r\n');
+    one.reply('info', `+run_id:${one.id}\r\n`);
+  }
+  new Subscriptions(createServers(through(balancer)), emit, closing.signal).setResolved(sentinels);
+  await eventually(() => sentinels.every((one) => one.publish('+sdown', 'before') === 1));
+  for (const one of [...sentinels, ...sentinels]) {
+    one.publish('+sdown', one.id);
+    await eventually(() => expect(emit).toHaveBeenCalledWith(expect.objectContaining({ payload: one.id })));
+    emit.mockClear();
+  }
 });
 
 it('watch names a sentinel with two subscriptions as its health check does', async () => {

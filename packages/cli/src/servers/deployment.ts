@@ -11,7 +11,7 @@ import {
 import type { ConnectionOptions } from './connection-options.ts';
 import { type Member, openMember } from './member.ts';
 import { toRows } from './replies.ts';
-import { bypassBalancers, type ProbedAddresses } from './sentinels/balancers.ts';
+import { bypassBalancers, KnownBalancers, rediscover } from './sentinels/balancers.ts';
 import { discoverSentinels, maxMembers, type Opener, type Sentinel, unique } from './sentinels/discovery.ts';
 import { mergeStopped } from './sentinels/host-names.ts';
 import { checkingIdentity } from './sentinels/identity.ts';
@@ -48,7 +48,7 @@ export function serversWithSentinels(options: ConnectionOptions): Servers {
 /** What earlier calls of `openDeployment()` have found out. */
 interface EarlierResults {
   readonly timedOut?: TimedOutServers;
-  readonly probed?: ProbedAddresses;
+  readonly balancers?: KnownBalancers | undefined;
 }
 
 /**
@@ -58,7 +58,7 @@ interface EarlierResults {
 export async function openDeployment(
   options: ConnectionOptions,
   signal: AbortSignal,
-  { timedOut = new Map(), probed = new Map() }: EarlierResults = {},
+  { timedOut = new Map(), balancers = new KnownBalancers() }: EarlierResults = {},
 ): Promise<Deployment> {
   const servers = serversWithSentinels(options);
   const { name } = servers;
@@ -72,12 +72,14 @@ export async function openDeployment(
   };
   const close = (): void => opened.forEach(({ connection }) => connection?.close());
   try {
-    const found = await discoverSentinels({ name, open }, servers.sentinels);
+    let found = await discoverSentinels({ name, open }, servers.sentinels);
+    if (found.every(({ connection }) => !connection))
+      found = (await rediscover({ name, open }, balancers)) ?? found;
     if (found.every(({ masters }) => masters.length === 0)) throw await noMasterError(found, name);
     const nodeAddresses = unique(found.flatMap(({ masters, replicas }) => [...masters, ...replicas]));
     const [sentinels, nodes] = await Promise.all([
       mergeStopped(found, options).then((merged) =>
-        bypassBalancers(merged, { name, open, options, servers, probed }),
+        bypassBalancers(merged, { name, open, options, servers, balancers }),
       ),
       Promise.all(nodeAddresses.slice(0, maxMembers).map((address) => open('node', address))),
     ]);

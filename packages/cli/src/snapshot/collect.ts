@@ -104,7 +104,9 @@ async function withAnnounced(
   const announced = toAddress(peerRow?.get('ip'), peerRow?.get('port'));
   if (!announced || sameAddress(announced, sentinel.address) || !isQueryable(sentinel))
     return { ...sentinel, announced };
-  const { announcedError } = sentinels.find(({ address }) => sameAddress(address, sentinel.address)) ?? {};
+  const { directAddress, announcedError } =
+    sentinels.find(({ address }) => sameAddress(address, sentinel.address)) ?? {};
+  if (directAddress) return { ...sentinel, announced };
   if (announcedError)
     return { ...sentinel, announced, announcedFailure: toConnectionFailure(announcedError) };
   try {

@@ -7,7 +7,7 @@ import {
 } from '../../options/connection.ts';
 import type { Context } from '../../terminal/context.ts';
 import { openDeployment, type TimedOutServers } from '../../servers/deployment.ts';
-import type { ProbedAddresses } from '../../servers/sentinels/balancers.ts';
+import { KnownBalancers } from '../../servers/sentinels/balancers.ts';
 import { withoutBalancedCommands } from './balanced-commands.ts';
 import { UsageError } from '../../terminal/errors.ts';
 import { exitCodes } from '../../terminal/exit-code.ts';
@@ -42,7 +42,7 @@ interface DoctorOptions {
 /** What the checks of several masters share. */
 interface SharedQueries {
   readonly timedOut: TimedOutServers;
-  readonly probed: ProbedAddresses;
+  readonly balancers: KnownBalancers;
   readonly clientListReader: ClientListReader;
 }
 
@@ -99,7 +99,11 @@ export function registerDoctor(program: Command, context: Context): void {
         'NAME_UNKNOWN',
         'The sentinels monitor no master, so no rule could be checked.',
       );
-    const shared: SharedQueries = { timedOut, probed: new Map(), clientListReader: sharedClientListReader() };
+    const shared: SharedQueries = {
+      timedOut,
+      balancers: new KnownBalancers(),
+      clientListReader: sharedClientListReader(),
+    };
     const all: MasterReport[] = [];
     for (let i = 0; i < connections.length; i += concurrency) {
       const batch = connections.slice(i, i + concurrency);
@@ -126,10 +130,10 @@ async function diagnoseMaster(
   connection: ConnectionOptions,
   options: DoctorOptions,
   { signal }: Context,
-  { timedOut, probed, clientListReader }: SharedQueries,
+  { timedOut, balancers, clientListReader }: SharedQueries,
 ): Promise<MasterReport> {
   const { guard, node = [] } = options;
-  using deployment = await openDeployment(connection, signal, { timedOut, probed });
+  using deployment = await openDeployment(connection, signal, { timedOut, balancers });
   const snapshot = sortSnapshot(
     await collectSnapshot(deployment, signal, { extraNodes: node, clientListReader }),
   );

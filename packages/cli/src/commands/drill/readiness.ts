@@ -81,9 +81,8 @@ interface Listing extends SentinelReplies {
 /** Leaves out the sentinels that fail, and throws if all of them do. */
 async function pollConnectedSentinels({ resolver, servers }: DrillTarget): Promise<PolledSentinels> {
   const known = resolver.topology.sentinels;
-  const connected = known.filter(({ state }) => state === 'connected');
-  const skipped = known.filter((one) => !connected.includes(one));
-  const polled = await pollSentinels(servers, connected, skipped);
+  const skipped = known.filter(({ state }) => state !== 'connected');
+  const polled = await pollSentinels(servers, known, skipped);
   const sentinels = polled.sentinels.filter(({ error }) => !error);
   if (sentinels.length === 0 && polled.sentinels[0]?.error) throw polled.sentinels[0].error;
   return { ...polled, sentinels };

@@ -39,12 +39,18 @@ export class SettingsPoller implements Disposable {
         `The pause has expired, but automatic failover could not be enabled again on ${withoutPeriod(failure)}. If this persists, run "switchmaster resume".`,
       );
     if (failures.length === 0)
-      this.#log.event('resumed', {}, 'The pause has expired. Automatic failover is on again.');
+      this.#log.event('resumed', {}, describeExpiry(status.sentinels.length, this.settings.known));
   }
 
   [Symbol.dispose](): void {
     this.#timer[Symbol.dispose]();
   }
+}
+
+function describeExpiry(polled: number, known: number): string {
+  return polled >= known
+    ? 'The pause has expired. Automatic failover is on again.'
+    : `The pause has expired. Automatic failover is on again at ${polled} of ${known} sentinels. The others could not be queried, and may still be paused.`;
 }
 
 function summarize({ sentinels, pause }: PauseStatus): SentinelSettings {

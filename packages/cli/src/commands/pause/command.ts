@@ -10,6 +10,7 @@ import {
 } from '../../options/connection.ts';
 import type { Context } from '../../terminal/context.ts';
 import { type Deployment, openDeployment } from '../../servers/deployment.ts';
+import { KnownBalancers } from '../../servers/sentinels/balancers.ts';
 import { collectSnapshot } from '../../snapshot/collect.ts';
 import { exitCodes, type ExitCode } from '../../terminal/exit-code.ts';
 import { createOutput, type Output } from '../../terminal/output.ts';
@@ -55,7 +56,8 @@ export function registerPause(program: Command, context: Context): void {
     const connection = await readConnectionOptions(command, context);
     // A dropped SSH session must not end the pause in the middle of the maintenance.
     context.ignoresHangup = options.wait === true;
-    const deployment = await openDeployment(connection, context.signal);
+    const balancers = new KnownBalancers();
+    const deployment = await openDeployment(connection, context.signal, { balancers });
     try {
       context.exitCode = await pause(deployment, options, context.signal, output);
     } finally {
@@ -64,7 +66,7 @@ export function registerPause(program: Command, context: Context): void {
     if (options.wait !== true || context.exitCode !== exitCodes.ok) return;
     await awaitExpiry(createServers(connection), deployment, context.signal);
     context.mustFinish = true;
-    context.exitCode = await resumeAfterWait(connection, context.signal.aborted, output);
+    context.exitCode = await resumeAfterWait(connection, balancers, context.signal.aborted, output);
   });
 }
 
@@ -134,13 +136,20 @@ async function awaitExpiry(servers: Servers, { sentinels }: Deployment, signal: 
 
 async function resumeAfterWait(
   connection: ConnectionOptions,
+  balancers: KnownBalancers,
   wasInterrupted: boolean,
   output: Output,
 ): Promise<ExitCode> {
   const uninterruptible = new AbortController().signal;
   // Every connection adds a listener.
   setMaxListeners(0, uninterruptible);
-  using deployment = await openDeployment(connection, uninterruptible);
+  using deployment = await openDeployment(connection, uninterruptible, { balancers }).catch(
+    (error: unknown) => {
+      // After Ctrl-C, the error itself is not printed.
+      output.note('Still paused, because no sentinel could be queried. Run "switchmaster resume".');
+      throw error;
+    },
+  );
   const snapshot = await collectSnapshot(deployment, uninterruptible);
   if (!wasInterrupted || !pauseOf(snapshot) || isMasterUp(snapshot))
     return await resume(deployment, snapshot, output);

@@ -24,6 +24,7 @@ import { exitCodes, type ExitCode } from '../../terminal/exit-code.ts';
 import { createOutput, type Output } from '../../terminal/output.ts';
 import { formatPause, pauseOf } from '../../temporary-settings/pause/state.ts';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
+import { KnownBalancers } from '../../servers/sentinels/balancers.ts';
 import { findLockHolder } from '../../servers/switchover-lock.ts';
 import { bulletList, wrap } from '../../terminal/wrap.ts';
 import { applyFix, describeFix } from './apply.ts';
@@ -47,6 +48,7 @@ interface Options {
 
 interface Run {
   readonly connection: ConnectionOptions;
+  readonly balancers: KnownBalancers;
   readonly options: Options;
   readonly context: Context;
   readonly output: Output;
@@ -86,7 +88,13 @@ export function registerRepair(program: Command, context: Context): void {
   addConnectionOptions(command).action(async (options: Options) => {
     if (options.dryRun !== true) requireConsent(context, options);
     const connection = await readConnectionOptions(command, context);
-    context.exitCode = await repair({ connection, options, context, output: createOutput(context, options) });
+    context.exitCode = await repair({
+      connection,
+      balancers: new KnownBalancers(),
+      options,
+      context,
+      output: createOutput(context, options),
+    });
   });
 }
 
@@ -120,7 +128,7 @@ async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
   if (!(await confirm(context, output, options))) return exitCodes.interrupted;
 
   context.mustFinish = true;
-  const failures = await endOutage(connection, recovery, context.signal);
+  const failures = await endOutage(connection, recovery, context.signal, run.balancers);
   context.mustFinish = false;
   if (failures.length > 0) return report([promotion], failures, snapshot, output);
   const state = await awaitState(run, false);
@@ -139,11 +147,14 @@ async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
  * Polls until the deployment is stable and can be repaired. If `mayPromote` is set, also returns as soon as there is an
  * outage that a promotion can end.
  */
-async function awaitState({ connection, context, output }: Run, mayPromote: boolean): Promise<State> {
+async function awaitState(
+  { connection, balancers, context, output }: Run,
+  mayPromote: boolean,
+): Promise<State> {
   const { signal } = context;
   let lastPrintedReason: string | undefined;
   for (const deadline = performance.now() + settleTimeoutMs; ;) {
-    const snapshot = await takeSnapshot(connection, signal);
+    const snapshot = await takeSnapshot(connection, signal, balancers);
     const pause = lastPrintedReason === undefined && mayPromote ? pauseOf(snapshot) : undefined;
     if (pause) output.note(formatPause(pause));
     const recovery = mayPromote ? recoveryFor(snapshot) : undefined;

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { formatAddress, type NodeAddress, sameAddress, type Servers } from '@switchmaster/core';
 import type { ConnectionOptions } from '../../servers/connection-options.ts';
 import { openDeployment } from '../../servers/deployment.ts';
+import type { KnownBalancers } from '../../servers/sentinels/balancers.ts';
 import { type Command, formatCommand, nodePassword } from '../../diagnosis/advice.ts';
 import { collectSnapshot } from '../../snapshot/collect.ts';
 import { headlineOf } from '../../diagnosis/headline.ts';
@@ -65,8 +66,12 @@ function secondMasterFinding(snapshot: Snapshot): Pick<Diagnosis, 'what' | 'todo
   );
 }
 
-export async function takeSnapshot(options: ConnectionOptions, signal: AbortSignal): Promise<RepairSnapshot> {
-  using deployment = await openDeployment(options, signal);
+export async function takeSnapshot(
+  options: ConnectionOptions,
+  signal: AbortSignal,
+  balancers?: KnownBalancers,
+): Promise<RepairSnapshot> {
+  using deployment = await openDeployment(options, signal, { balancers });
   const snapshot = await collectSnapshot(deployment, signal);
   signal.throwIfAborted();
   return { ...sortSnapshot(snapshot), servers: deployment.servers };
@@ -80,6 +85,7 @@ export async function endOutage(
   options: ConnectionOptions,
   confirmed: Recovery,
   signal: AbortSignal,
+  balancers?: KnownBalancers,
 ): Promise<string[]> {
   const recheck = (snapshot: Snapshot, running?: Recovery): Recovery => {
     const current = recoveryFor(snapshot);
@@ -94,7 +100,7 @@ export async function endOutage(
   const failures: string[] = [];
   let cleanUp: (() => Promise<string[]>) | undefined;
   try {
-    const snapshot = await takeSnapshot(options, signal);
+    const snapshot = await takeSnapshot(options, signal, balancers);
     const running = recheck(snapshot);
     const { commands } = running;
     const password = sentinelNodePassword(snapshot, options);
@@ -106,7 +112,7 @@ export async function endOutage(
     for (const command of commands.filter(({ isCleanup }) => !isCleanup)) {
       if (command.afterMs !== undefined) {
         await sleep(command.afterMs, undefined, { signal });
-        recheck(await takeSnapshot(options, signal), running);
+        recheck(await takeSnapshot(options, signal, balancers), running);
       }
       const failure = await send(snapshot.servers, command, password);
       if (failure !== undefined) failures.push(failure);

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type NodeAddress, sameAddress } from '@switchmaster/core';
+import { type NodeAddress, sameAddress, type SentinelStatus } from '@switchmaster/core';
 import type { ConnectionOptions } from '../../options/connection.ts';
 import { openDeployment } from '../../servers/deployment.ts';
-import type { ProbedAddresses } from '../../servers/sentinels/balancers.ts';
+import { KnownBalancers } from '../../servers/sentinels/balancers.ts';
 import {
   type ClientListReader,
   readClientList,
@@ -12,7 +12,13 @@ import {
 import { collectSnapshot } from '../../snapshot/collect.ts';
 import { type Headline, headlineOf } from '../../diagnosis/headline.ts';
 import { masterState, wasSeenRecently } from '../../snapshot/master-state.ts';
-import { isUnresponsive, masterOf, type Snapshot, sortSnapshot } from '../../snapshot/snapshot.ts';
+import {
+  isUnresponsive,
+  masterOf,
+  type SentinelSnapshot,
+  type Snapshot,
+  sortSnapshot,
+} from '../../snapshot/snapshot.ts';
 import { clockMs } from '../../terminal/event.ts';
 import type { Feed } from './feed.ts';
 import { mayHavePausedWrites } from './paused-writes.ts';
@@ -39,9 +45,9 @@ export async function checkHealth(
   options: ConnectionOptions,
   signal: AbortSignal,
   inOutage: ClientListReader = readClientList,
-  probed: ProbedAddresses = new Map(),
+  balancers?: KnownBalancers,
 ): Promise<Health> {
-  using deployment = await openDeployment(options, signal, { probed });
+  using deployment = await openDeployment(options, signal, { balancers });
   const collect = (clientListReader: ClientListReader): Promise<Snapshot> =>
     collectSnapshot(deployment, signal, { clientListReader });
   const first = await collect(skipClientList);
@@ -78,16 +84,16 @@ export async function pollHealth(
   let hasHeadline = false;
   // `CLIENT LIST` blocks a busy server, so it is read once per outage.
   let inOutage = sharedClientListReader();
-  const probed: ProbedAddresses = new Map();
+  const balancers = new KnownBalancers();
   while (!signal.aborted) {
     // A failed check is not reported here, because the feed's resolver emits the same connection errors.
-    const health = await checkHealth(options, signal, inOutage, probed).catch(() => undefined);
+    const health = await checkHealth(options, signal, inOutage, balancers).catch(() => undefined);
     if (signal.aborted) return;
     if (health && masterState(health.snapshot) === 'healthy') inOutage = sharedClientListReader();
     if (health) {
       emitHeadline(health.headline);
       feed.markDown(health.downNodes);
-      feed.subscriptions.setChecked(health.snapshot.sentinels);
+      feed.subscriptions.setChecked(ownSentinels(health.snapshot, feed.topology.sentinels));
       hasHeadline = true;
     } else if (hasHeadline) {
       emitHeadline(unknownHeadline);
@@ -99,6 +105,17 @@ export async function pollHealth(
       await sleep(200, undefined, { signal, ref: false }).catch(() => {});
     }
   }
+}
+
+/** Leaves out the sentinels of another deployment, which a stale address has led to. The resolver disconnects from those. */
+export function ownSentinels(
+  { sentinels }: Pick<Snapshot, 'sentinels'>,
+  resolved: readonly SentinelStatus[],
+): SentinelSnapshot[] {
+  const accepted = resolved.filter(({ state, master }) => state === 'connected' && master);
+  const trusted = sentinels.filter(({ address }) => accepted.some((one) => sameAddress(one, address)));
+  const ids = new Set(trusted.flatMap(({ id, peers }) => [id, ...peers.map((row) => row.get('runid'))]));
+  return sentinels.filter(({ id }) => ids.has(id));
 }
 
 function isStable({ topology: { master, verified, phase } }: Feed): boolean {

@@ -1,15 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressKey, type NodeAddress, sameAddress, type Servers } from '@switchmaster/core';
-import { queryId } from '../../servers/sentinels/report.ts';
+import { queryReport, type SentinelReport } from '../../servers/sentinels/report.ts';
 import type { SentinelSnapshot } from '../../snapshot/snapshot.ts';
 import { clockMs, type WatchEvent } from '../../terminal/event.ts';
 import { channels } from './channels.ts';
 
 const redialMs = 1000;
 
-interface Subscription {
+interface Subscription extends Pick<SentinelReport, 'id' | 'process'> {
   readonly address: NodeAddress;
-  readonly id: string | undefined;
 }
 
 type CheckedSentinel = Pick<SentinelSnapshot, 'address' | 'id' | 'announced'>;
@@ -18,7 +17,7 @@ type CheckedSentinel = Pick<SentinelSnapshot, 'address' | 'id' | 'announced'>;
  * Emits the events of each sentinel once.
  *
  * The resolver's addresses are known first, but a load-balanced one can lead to any sentinel. So the health check adds the
- * sentinels that it has identified, and only one subscription per ID emits events.
+ * sentinels that it has identified, and only one subscription per sentinel emits events.
  */
 export class Subscriptions {
   readonly #servers: Servers;
@@ -28,7 +27,7 @@ export class Subscriptions {
   readonly #listening = new Set<string>();
   readonly #open = new Set<Subscription>();
   #resolved: readonly NodeAddress[] = [];
-  #checked: readonly Subscription[] = [];
+  #checked: readonly Pick<Subscription, 'id' | 'address'>[] = [];
 
   constructor(servers: Servers, emit: (event: WatchEvent) => void, signal: AbortSignal) {
     this.#servers = servers;
@@ -80,7 +79,8 @@ export class Subscriptions {
   async #subscribe(address: NodeAddress): Promise<void> {
     using connection = await this.#servers.connect('sentinel', address, { signal: this.#signal });
     const lost = new Promise<void>((resolve) => connection.onClose(() => resolve()));
-    const subscription = { address, id: await queryId(connection) };
+    const { id, process } = await queryReport(connection, this.#servers.name);
+    const subscription = { address, id, process };
     await connection.subscribe(channels, (channel, payload) => {
       if (!this.#isDuplicate(subscription))
         this.#emit({ type: 'event', at: clockMs(), sentinel: address, channel, payload });
@@ -92,9 +92,9 @@ export class Subscriptions {
 
   /** Prefers the address that the health check uses, and then the newest connection, because an old one may be dead. */
   #isDuplicate(subscription: Subscription): boolean {
-    const { id } = subscription;
+    const { id, process } = subscription;
     if (id === undefined) return false;
-    const same = [...this.#open].filter((one) => one.id === id);
+    const same = [...this.#open].filter((one) => one.process === process);
     const checked = same.find(({ address }) =>
       this.#checked.some((one) => one.id === id && sameAddress(one.address, address)),
     );

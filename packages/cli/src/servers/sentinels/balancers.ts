@@ -2,7 +2,14 @@ import { setMaxListeners } from 'node:events';
 import { addressKey, sameAddress, type Servers } from '@switchmaster/core';
 import type { ConnectionOptions } from '../connection-options.ts';
 import { toNumber, toRow } from '../replies.ts';
-import { announcedAddress, type Opener, openSentinel, type Sentinel, usesAlias } from './discovery.ts';
+import {
+  announcedAddress,
+  discoverSentinels,
+  type Opener,
+  openSentinel,
+  type Sentinel,
+  usesAlias,
+} from './discovery.ts';
 import { findAtSameIp } from './host-names.ts';
 import { queryId } from './report.ts';
 
@@ -14,13 +21,18 @@ import { queryId } from './report.ts';
 /** With three sentinels and random routing, all probes reach the same one once in about 60,000 times. */
 const probes = 10;
 
-/** Whether an address is load-balanced, by address key. A command shares this map to probe each address once. */
-export type ProbedAddresses = Map<string, Promise<boolean>>;
+/** What a command remembers about load balancers if it opens a deployment more than once. */
+export class KnownBalancers {
+  /** Whether an address is load-balanced, by address key. */
+  readonly probed: Map<string, Promise<boolean>> = new Map();
+  /** The sentinels that were last found through a load balancer. */
+  sentinels: readonly Pick<Sentinel, 'address' | 'id'>[] = [];
+}
 
 interface Probing extends Opener {
   readonly options: ConnectionOptions;
   readonly servers: Servers;
-  readonly probed: ProbedAddresses;
+  readonly balancers: KnownBalancers;
 }
 
 /** Replaces each load-balanced address with the announced one, if that reaches the same process. */
@@ -29,14 +41,41 @@ export async function bypassBalancers(
   probing: Probing,
 ): Promise<readonly Sentinel[]> {
   if (areListedOneByOne(sentinels, probing.servers)) return sentinels;
-  const bypass = async (sentinel: Sentinel): Promise<Sentinel> => {
-    if (!usesAlias(sentinel, sentinels) || !(await isBalanced(sentinel, sentinels, probing))) return sentinel;
-    const announced = announcedAddress(sentinel, sentinels);
-    const direct = announced && (await openSentinel(probing, announced));
-    if (direct && direct.process === sentinel.process) return direct;
-    return { ...sentinel, isBalanced: true, announcedError: direct?.error };
-  };
-  return await Promise.all(sentinels.map(bypass));
+  const bypassed = await Promise.all(
+    sentinels.map(async (one) => (usesAlias(one, sentinels) ? await bypass(one, sentinels, probing) : one)),
+  );
+  if (bypassed.some(({ address }, i) => address !== sentinels[i]?.address))
+    probing.balancers.sentinels = bypassed;
+  return bypassed;
+}
+
+async function bypass(sentinel: Sentinel, all: readonly Sentinel[], probing: Probing): Promise<Sentinel> {
+  const announced = announcedAddress(sentinel, all);
+  const [isBalanced, direct] = await Promise.all([
+    leadsToSeveral(sentinel, all, probing),
+    announced && openSentinel(probing, announced),
+  ]);
+  if (!direct || direct.process !== sentinel.process)
+    return { ...sentinel, isBalanced, announcedError: direct?.error };
+  return isBalanced ? direct : { ...sentinel, directAddress: direct.address };
+}
+
+/**
+ * Discovers the sentinels without the load balancer, which can route to one that has failed. Returns `undefined` if an
+ * address now has another sentinel, because that may belong to another deployment.
+ */
+export async function rediscover(
+  opener: Opener,
+  { sentinels: known }: KnownBalancers,
+): Promise<Sentinel[] | undefined> {
+  const found = await discoverSentinels(
+    opener,
+    known.filter(({ id }) => id !== undefined).map(({ address }) => address),
+  );
+  const responding = found.filter(({ connection }) => connection);
+  const isReplaced = ({ address, id }: Sentinel): boolean =>
+    known.some((one) => sameAddress(one.address, address) && one.id !== undefined && one.id !== id);
+  return responding.length === 0 || responding.some(isReplaced) ? undefined : found;
 }
 
 function areListedOneByOne(sentinels: readonly Sentinel[], { sentinels: configured }: Servers): boolean {
@@ -47,13 +86,15 @@ function areListedOneByOne(sentinels: readonly Sentinel[], { sentinels: configur
   return areDistinct && configured.length > Math.max(...counts);
 }
 
-function isBalanced(sentinel: Sentinel, all: readonly Sentinel[], probing: Probing): Promise<boolean> {
-  const { options, servers, probed } = probing;
+function leadsToSeveral(sentinel: Sentinel, all: readonly Sentinel[], probing: Probing): Promise<boolean> {
+  const { options, servers } = probing;
+  const { probed } = probing.balancers;
   const others = all.filter(({ id, connection }) => connection && id !== undefined && id !== sentinel.id);
   // The name of a headless Service resolves to all sentinels, but simultaneous connections share one lookup.
   const probe = async (): Promise<boolean> =>
-    (await reachesAnother(sentinel, servers)) ||
-    (await findAtSameIp(sentinel, others, options)) !== undefined;
+    (await Promise.all([reachesAnother(sentinel, servers), findAtSameIp(sentinel, others, options)])).some(
+      Boolean,
+    );
   const key = addressKey(sentinel.address);
   const result = probed.get(key) ?? probe();
   probed.set(key, result);

@@ -8,6 +8,8 @@ export const maxMembers = 256;
 export interface Sentinel extends Member, SentinelReport {
   /** Set if its address is known to lead to other sentinels too. */
   readonly isBalanced?: boolean;
+  /** Its announced address, if that differs from `address` and was seen to reach the same process. */
+  readonly directAddress?: NodeAddress;
   /** Why its announced address is unreachable, if that was tried. */
   readonly announcedError?: Error | undefined;
 }
@@ -29,7 +31,7 @@ export async function discoverSentinels(
 ): Promise<Sentinel[]> {
   const sentinels: Sentinel[] = [];
   const visited = new Set(skipped.map(addressKey));
-  for (let next = unique(first); next.length > 0;) {
+  for (let next = unique(first).filter((one) => !visited.has(addressKey(one))); next.length > 0;) {
     const found = await Promise.all(next.map((address) => openSentinel(opener, address)));
     for (const sentinel of found) {
       const { address, process, connection } = sentinel;

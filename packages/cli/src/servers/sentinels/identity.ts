@@ -51,7 +51,7 @@ async function connectTo(
     connection.close();
     return undefined;
   };
-  const first = await dial(sentinel.address);
+  const first = await dial(sentinel.directAddress ?? sentinel.address);
   // At a direct address, an ID that no sentinel had before means that this one has restarted.
   if (!sentinel.isBalanced && !isKnownId(first.id, all)) return first.connection;
   let connection = accept(first);

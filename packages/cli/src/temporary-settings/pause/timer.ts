@@ -1,4 +1,10 @@
-import { addressKey, type NodeAddress, type ServerConnection, type Servers } from '@switchmaster/core';
+import {
+  addressKey,
+  type NodeAddress,
+  type SentinelStatus,
+  type ServerConnection,
+  type Servers,
+} from '@switchmaster/core';
 import { decodePause } from '@switchmaster/core/internal';
 import { toRow } from '../../servers/replies.ts';
 import { pollSentinels } from '../../servers/sentinels/poll.ts';
@@ -6,6 +12,9 @@ import { type Change, findPause, type Pause, type SentinelState } from './state.
 
 /** How often long-running commands check for a pause. */
 export const pausePollMs = 10_000;
+
+/** An address, with its state if it comes from a resolver. */
+type KnownSentinel = NodeAddress & Partial<Pick<SentinelStatus, 'state'>>;
 
 export interface SentinelStates {
   /** The sentinels that replied. */
@@ -17,9 +26,11 @@ export interface SentinelStates {
 /** Queries `SENTINEL MASTER` on each sentinel, and leaves out those that fail. */
 export async function querySentinels(
   servers: Servers,
-  addresses: readonly NodeAddress[],
+  addresses: readonly KnownSentinel[],
 ): Promise<SentinelStates> {
-  const polled = await pollSentinels(servers, addresses);
+  // A resolver also disconnects from a sentinel of another deployment, which would lead to all of its peers.
+  const lost = addresses.filter(({ state }) => state === 'lost');
+  const polled = await pollSentinels(servers, addresses, lost);
   const states = polled.sentinels.map(({ address, id, replies }) => ({
     address,
     id,
@@ -84,7 +95,7 @@ export class PauseTimer implements Disposable {
     this.#servers = servers;
   }
 
-  async poll(addresses: readonly NodeAddress[], now: number = performance.now()): Promise<PauseStatus> {
+  async poll(addresses: readonly KnownSentinel[], now: number = performance.now()): Promise<PauseStatus> {
     const { sentinels, servers } = await querySentinels(this.#servers, addresses);
     const pause = findPause(sentinels);
     if (pause)
