@@ -1,5 +1,6 @@
 import type { Keyv } from 'keyv';
 import { warn } from '@switchmaster/core/internal';
+import { skipDefaultTtl } from './layout/cacheable-tags.ts';
 import type { ParsedStoreOptions } from './options.ts';
 
 const ttlIgnored =
@@ -37,6 +38,7 @@ export class KeyvSettings {
     if (throwOnErrors) keyv.throwOnErrors = true;
     // Keyv's constructor has not copied its own `ttl` from `opts` yet.
     if (ttlMs !== undefined) keyv.ttl = keyv.opts.ttl ?? ttlMs;
+    if (keyv.ttl ?? keyv.opts.ttl) keyv.hooks.addHandler('preSet', skipDefaultTtl);
   }
 
   /** The TTL of a write that reaches the store without one. Keyv also passes none for the TTL 0, which means no expiry. */

@@ -97,7 +97,7 @@ export interface StoreOptions {
   /**
    * The TTL for a `set()` that has none, in milliseconds. Default: the TTL of cache-manager or Nest, or else no expiry.
    * If you create the Keyv yourself, its `ttl` takes precedence. Keyv 6 ignores this option, so set its `ttl` instead.
-   * It takes precedence over Cacheable's `ttl`, and does not apply to the counters of Cacheable's tags.
+   * It takes precedence over Cacheable's `ttl`, and does not apply to the keys in which Cacheable tracks tags.
    */
   readonly ttlMs?: number | undefined;
   /** The timeout of reads and of each `SCAN` page, in milliseconds. Default: 250. */

@@ -60,11 +60,11 @@ describe.each<[string, () => Keyv]>([
     const entries = [
       { key: counter, value: 1 },
       { key: 'visits', value: 1 },
-      { key: '--cacheable--tags--:default:key:page', value: { tags: { product: 1 } } },
+      { key: '--cacheable--tags--:default:key:page', value: { tags: { product: 1 } }, ttl: ttlMs },
       { key: `/search?q=${counter}s`, value: 'a page' },
     ];
     if (method === 'setMany') await keyv.setMany(entries);
-    else for (const { key, value } of entries) await keyv.set(key, value);
+    else for (const { key, value, ttl } of entries) await keyv.set(key, value, ttl);
 
     for (const { key, value } of entries) {
       const expires = key !== counter;
@@ -74,6 +74,18 @@ describe.each<[string, () => Keyv]>([
       expect(await expiresInRedis(key), `${key} expires in Redis`).toBe(expires);
     }
   });
+});
+
+it.each<[string, () => Keyv]>([
+  ['createStore()', () => createStore(master.options({ ttlMs }))],
+  ['a bare store', () => new Keyv({ store: bareStore({ ttlMs }) })],
+  ['Keyv 5', () => new Keyv({ store: bareStore(), ttl: ttlMs })],
+])('the default TTL of %s does not expire the tags of an entry that has no TTL', async (_, open) => {
+  const store = autoDisconnect(open());
+  await new CacheTags({ store }).setKeyTags('page', ['product']);
+  const record = '--cacheable--tags--:default:key:page';
+  expect(await store.getRaw(record)).toEqual({ value: { tags: { product: 0 } } });
+  expect(await expiresInRedis(record)).toBe(false);
 });
 
 it('`ttlMs` does not apply to a counter that is written without a Keyv', async () => {
