@@ -22,7 +22,7 @@ cover every master that the sentinels monitor. The other commands need \`--name\
 
 const environment = `## Environment
 
-Each connection flag has [a variable](options.md#from-the-environment), such as \`SWITCHMASTER_NODE_CA\` for \`--node-ca\`. The flags that mirror redis-cli, such as \`-h\` and \`-p\`, have none. Flags
+Most connection flags have [a variable](options.md#from-the-environment), such as \`SWITCHMASTER_NODE_CA\` for \`--node-ca\`. Those that mirror redis-cli, such as \`-h\` and \`-p\`, have no \`SWITCHMASTER_*\` variable. Flags
 override the environment, which overrides the config file. The \`REDIS_*\` variables come last.
 
 Passwords come from a variable, from the first line of a file, from stdin (\`-\`; the sentinels' is the first line), or from the config
