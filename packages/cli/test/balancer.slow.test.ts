@@ -32,7 +32,8 @@ beforeEach(async () => {
   // Discovery begins with `PING`, and finds the first sentinel. Only a check of the ID can reach that one again.
   let checks = 0;
   balancer.routeBy((request) => {
-    if (request.includes('PING')) return 0;
+    // A resolver begins with `HELLO`. The drill's client must reach the leader, or it can lose writes.
+    if (/PING|HELLO/.test(request)) return 0;
     return request.includes('MYID') ? checks++ % 3 : 2;
   });
 });

@@ -431,6 +431,8 @@ it.each([
   });
   const publish = (tag: string): void =>
     sentinels.forEach((one, i) => one.publishReplica('+sdown', { host: `${tag}-${i}`, port: 1 }));
+  // The resolver does not subscribe to this channel.
+  const subscribers = (): number => sentinels.reduce((sum, one) => sum + one.publish('+set', ''), 0);
   const printed = (tag: string): number[] =>
     sentinels.map((_one, i) => output.split('\n').filter((line) => line.includes(`${tag}-${i}`)).length);
   const publishUntilPrinted = (tag: string): Promise<unknown> =>
@@ -439,6 +441,9 @@ it.each([
       expect(printed(tag)).not.toContain(0);
     });
   try {
+    // The health check adds the fourth subscription, to the sentinel that the resolver has reached.
+    await eventually(() => expect(output).toContain('"headline"'));
+    await eventually(() => expect(subscribers()).toBe(4));
     await publishUntilPrinted('before');
     publish('counted');
     await publishUntilPrinted('after');
