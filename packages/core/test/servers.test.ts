@@ -1,4 +1,4 @@
-import type { LookupFunction } from 'node:net';
+import type { LookupFunction, Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { closedAddress } from '@switchmaster/test-support/closed-port';
 import {
@@ -155,6 +155,25 @@ describe.each(['TCP', 'TLS'])('over %s, close() sends the requests of the same t
     connection.close();
     await expect(requests).rejects.toMatchObject({ code: 'CLOSED' });
     await eventually(async () => expect(await master.command('GET', 'count')).toBe('2'));
+  });
+});
+
+it('close() releases the socket even if the server keeps its side open', async () => {
+  let accepted: Socket | undefined;
+  await using server = await startServer((socket) => {
+    socket.allowHalfOpen = true;
+    accepted = socket.on('error', () => {}).resume();
+  });
+  const { host, port } = server;
+  const servers = createServers({ name: 'm', sentinels: [{ host, port }], ...shortCommandTimeout });
+  const connection = await servers.connect('node', { host, port });
+  const request = connection.request('PING');
+  connection.close();
+  await expect(request).rejects.toMatchObject({ code: 'CLOSED' });
+  await eventually(() => {
+    // Only a write shows the server that the other side is gone.
+    accepted?.write('+PONG\r\n');
+    expect(accepted?.destroyed).toBe(true);
   });
 });
 

@@ -233,13 +233,25 @@ export class Connection {
 
   /** Like {@link destroy}, but first sends the commands of this tick. It does not wait for their replies. */
   close(): void {
-    while (this.#socket.writableCorked > 0) this.#socket.uncork();
-    this.destroy();
+    const socket = this.#socket;
+    if (this.#closedBy) return;
+    if (socket.writableCorked === 0) return this.destroy();
+    this.#finish(this.#closedLocally());
+    // On Node.js 26, `destroy()` right after a TLS handshake discards even what was written before it.
+    socket.once(
+      'close',
+      deadline(this.#endpoint.commandTimeoutMs, () => socket.destroy()),
+    );
+    socket.off('data', this.#onData).resume().end();
   }
 
   destroy(error?: Error): void {
-    this.#finish(error ?? this.#error('CLOSED', 'is no longer connected: the connection was closed locally'));
+    this.#finish(error ?? this.#closedLocally());
     this.#socket.destroy();
+  }
+
+  #closedLocally(): Error {
+    return this.#error('CLOSED', 'is no longer connected: the connection was closed locally');
   }
 
   #send(commands: readonly Command[], expected: number, endsOnError: boolean): Promise<Reply[]> {
