@@ -11,13 +11,22 @@ import { connectionsToken } from '../tokens.ts';
  */
 const lastToShutDown = 'IntrinsicException' in common ? Infinity : -Infinity;
 
+/**
+ * Nest 12.8 shuts modules down by increasing `hooksPriority`, and only then by distance. It has no option for the
+ * priority, and assigns it just before it sorts, so writes are ignored. For two copies of this package, its comparison
+ * returns `NaN`, which `sort()` treats as equal.
+ */
+const highestPriority: PropertyDescriptor = { configurable: true, get: () => Infinity, set: () => {} };
+
 /** The providers that exist once per application, however many connections it has. */
 // oxlint-disable-next-line typescript/no-extraneous-class -- a Nest module is a class
 export class SwitchmasterCoreModule {
   /** Makes this module shut down last, because the hooks of other modules may need their clients. */
   constructor(modules: ModulesContainer) {
     for (const module of modules.values()) {
-      if (module.metatype === SwitchmasterCoreModule) module.distance = lastToShutDown;
+      if (module.metatype !== SwitchmasterCoreModule) continue;
+      module.distance = lastToShutDown;
+      if ('hooksPriority' in module) Object.defineProperty(module, 'hooksPriority', highestPriority);
     }
   }
 }
