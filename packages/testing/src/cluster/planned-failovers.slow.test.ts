@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { eventually } from '../eventually.ts';
+import { blockEventLoop } from '../stalls/stall.ts';
 import { toList, toText } from '../wire/resp.ts';
 import type { Cluster } from './cluster.ts';
-import type { ClusterNode } from './member.ts';
+import type { ClusterNode, ClusterSentinel } from './member.ts';
 import { startCluster } from './start-cluster.ts';
 
 test('retries a failover that the sentinels aborted', async () => {
@@ -25,6 +26,33 @@ test('retries a failover that the sentinels aborted', async () => {
   await cluster.thaw(other);
   expect(await cluster.masterAfter(old)).toBe(other);
 });
+
+/** Blocks the event loop between the first `SENTINEL FAILOVER` and its reply, for longer than a poll's timeout. */
+function stallAfterFirstRequest(leader: ClusterSentinel): void {
+  const connect = leader.client.bind(leader);
+  vi.spyOn(leader, 'client').mockImplementationOnce(async (options) => {
+    const client = await connect(options);
+    const send = client.command.bind(client);
+    client.command = (...args) => {
+      const reply = send(...args);
+      if (args[1] === 'FAILOVER') blockEventLoop(1200);
+      return reply;
+    };
+    return client;
+  });
+}
+
+test.for([undefined, Infinity])(
+  'starts one failover if the process stalls before it reads the reply (timeoutMs: %s)',
+  async (timeoutMs) => {
+    await using cluster = await startCluster({ replicas: 2, sentinels: 1, downAfterMs: 60_000 });
+    const leader = cluster.sentinelHandles[0];
+    if (!leader) throw new Error('expected a sentinel');
+    stallAfterFirstRequest(leader);
+    await cluster.failover(cluster.name, { timeoutMs });
+    expect(leader.process.logTail(Infinity).match(/\+try-failover/g)).toHaveLength(1);
+  },
+);
 
 async function retriesInMasterAfter(cluster: Cluster, old: ClusterNode): Promise<number> {
   const attempts = (): number =>

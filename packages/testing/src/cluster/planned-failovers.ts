@@ -13,8 +13,12 @@ interface PlannedFailover {
 export class PlannedFailovers {
   readonly #lastByName = new Map<string, PlannedFailover>();
 
-  async begin(leader: ClusterSentinel, name: string): Promise<void> {
-    using poller = new PollingClient();
+  /**
+   * `timeoutMs` must outlast the caller's retries. A request that times out, as in an event-loop stall, may have been
+   * accepted, so a retry would start a second failover.
+   */
+  async begin(leader: ClusterSentinel, name: string, timeoutMs: number): Promise<void> {
+    using poller = new PollingClient(timeoutMs);
     const from = await masterAddress(poller, leader, name);
     const { 'config-epoch': epoch } = await masterRow(poller, leader, name);
     await poller.command(leader, 'SENTINEL', 'FAILOVER', name);

@@ -5,14 +5,21 @@ import { type Reply, ReplyError } from '../wire/resp.ts';
 /** The interval between polls of a sentinel. Sentinel acts on a timer that fires every 52 to 100 ms. */
 export const pollIntervalMs = 50;
 
-/**
- * Polls servers with a one-second timeout. It keeps one connection to each, because connecting costs more than a query.
- */
+const minTimeoutMs = 1000;
+/** `setTimeout()` fires at once if the delay is longer. */
+const maxTimeoutMs = 2 ** 31 - 1;
+
+/** Polls servers. It keeps one connection to each, because connecting costs more than a query. */
 export class PollingClient implements Disposable {
   readonly #clients = new Map<Member, Promise<RedisClient>>();
+  readonly #timeoutMs: number;
+
+  constructor(timeoutMs: number = minTimeoutMs) {
+    this.#timeoutMs = Math.min(Math.max(timeoutMs, minTimeoutMs), maxTimeoutMs);
+  }
 
   async command(member: Member, ...args: readonly (string | number)[]): Promise<Reply> {
-    const client = this.#clients.get(member) ?? member.client({ timeoutMs: 1000 });
+    const client = this.#clients.get(member) ?? member.client({ timeoutMs: this.#timeoutMs });
     this.#clients.set(member, client);
     try {
       return await (await client).command(...args);
