@@ -26,6 +26,8 @@ export interface BatchResult {
   readonly mismatches: readonly (Mismatch | undefined)[];
   /** The longest event-loop stall since the fault started, in milliseconds. */
   readonly stalledMs: number;
+  /** How many failovers selected a replica. The comparison assumes one. */
+  readonly failovers: number;
 }
 
 interface Side {
@@ -79,6 +81,7 @@ export class Fixture implements AsyncDisposable {
     const { cluster } = this.#subject;
     await this.#repairLast?.();
     const old = await cluster.master();
+    const earlierFailovers = countFailovers(cluster);
     let monitor: StallMonitor | undefined;
     let injected: Promise<void> | undefined;
     // The delay lets all programs resume, so that the fault can hit between two steps or within one.
@@ -114,7 +117,8 @@ export class Fixture implements AsyncDisposable {
           return await runner.run().finally(() => void arrive());
         }),
       );
-      return { mismatches, stalledMs: monitor?.stop() ?? 0 };
+      const failovers = countFailovers(cluster) - earlierFailovers;
+      return { mismatches, stalledMs: monitor?.stop() ?? 0, failovers };
     } finally {
       monitor?.stop();
       await injected;
@@ -159,6 +163,11 @@ async function injectFault(fault: DifferentialFault, cluster: Cluster, master: C
   if (fault === 'planned') await cluster.failover();
   if (fault === 'crash') await cluster.kill(master);
   if (fault === 'hang') await cluster.freeze(master);
+}
+
+function countFailovers({ sentinelHandles }: Cluster): number {
+  const logs = sentinelHandles.map((sentinel) => sentinel.process.logTail(Infinity));
+  return logs.flatMap((log) => log.match(/\+selected-slave/g) ?? []).length;
 }
 
 /** Starts the fault once every expected program has arrived. */

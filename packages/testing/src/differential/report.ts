@@ -12,7 +12,8 @@ export function formatReport({ programs, failures, errors }: DifferentialResult)
   ].join('\n');
 }
 
-function formatFailure({ name, program, mismatch, reproductions, stalledMs }: DifferentialFailure): string {
+function formatFailure(failure: DifferentialFailure): string {
+  const { name, program, mismatch, reproductions, stalledMs, failovers = 1 } = failure;
   const lines = formatProgram(program);
   const { at, expected, actual } = mismatch;
   const what = at < program.steps.length ? 'the last reply' : 'the stored data at the end';
@@ -22,7 +23,15 @@ function formatFailure({ name, program, mismatch, reproductions, stalledMs }: Di
     `  // ${what}: ${formatValue(expected)}`,
     `  // with the fault: ${formatValue(actual)}`,
     `  // longest event-loop stall: ${Math.round(stalledMs)} ms`,
+    ...(failovers > 1 ? formatRepeatedFailover(failovers) : []),
   ].join('\n');
+}
+
+function formatRepeatedFailover(failovers: number): string[] {
+  return [
+    `  // broken assumption: "Nothing else changes the master". The sentinels ran ${failovers} failovers,`,
+    '  // so writes may be lost, or the stored data may have been read from a former master.',
+  ];
 }
 
 function formatValue(value: unknown): string {

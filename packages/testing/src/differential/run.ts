@@ -38,6 +38,8 @@ export interface DifferentialFailure {
   readonly reproductions: number | undefined;
   /** The longest event-loop stall during the failover, in milliseconds. */
   readonly stalledMs: number;
+  /** @internal How many failovers the sentinels ran for the fault that led to `mismatch`. */
+  readonly failovers?: number | undefined;
 }
 
 /** The result of {@link runDifferential}. */
@@ -111,7 +113,7 @@ async function runBatch(
   runs: readonly NamedRun[],
   fault: DifferentialFault,
 ): Promise<DifferentialFailure[]> {
-  const { mismatches, stalledMs } = await fixture.runBatch(runs, fault);
+  const { mismatches, stalledMs, failovers } = await fixture.runBatch(runs, fault);
   return runs.flatMap(({ name, program }, i) => {
     const mismatch = mismatches[i];
     if (!mismatch) return [];
@@ -122,6 +124,7 @@ async function runBatch(
         mismatch,
         reproductions: undefined,
         stalledMs,
+        failovers,
       },
     ];
   });
@@ -133,7 +136,7 @@ async function minimize(
   failure: DifferentialFailure,
   fault: DifferentialFault,
 ): Promise<DifferentialFailure> {
-  let { mismatch, stalledMs } = failure;
+  let { mismatch, stalledMs, failovers } = failure;
   const countFailures = async (programs: readonly Program[], times: number): Promise<readonly number[]> => {
     const all = programs.flatMap((program) =>
       Array.from({ length: times }, (_, pace) => ({ program, pace })),
@@ -146,6 +149,7 @@ async function minimize(
     if (first) {
       mismatch = first;
       stalledMs = Math.min(stalledMs, batch.stalledMs);
+      failovers = batch.failovers;
     }
     return mismatches.map((one) => one.length);
   };
@@ -154,5 +158,5 @@ async function minimize(
     (await countFailures(candidates, runsPerCandidate)).map((times) => times > 0);
   const program =
     reproductions > 0 ? await shrink(failure.program, { fails, batchSize: 6, rounds: 40 }) : failure.program;
-  return { ...failure, program, mismatch, stalledMs, reproductions };
+  return { ...failure, program, mismatch, stalledMs, failovers, reproductions };
 }
