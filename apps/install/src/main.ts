@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { withSentinels } from '@switchmaster/test-support/examples';
 import { startCluster } from '@switchmaster/testing';
 import { bundlers } from './bundlers.ts';
+import { expectTagsAfterCrash } from './cacheable-check.ts';
 import { Checks } from './checks.ts';
 import {
   buildScriptOf,
@@ -146,6 +147,8 @@ await check('supported majors: cache-manager 5', async () => {
   await project.shell(extract('packages/cache-manager/README.md', /^npm install .*/m));
   expectLine(await project.runFile('legacy.mjs', withClusterAddresses(legacyCacheApp)), 'cached: value');
 });
+
+await check("Cacheable's tags after a crash", expectTagsAfterCrash);
 
 await check('pnpm add, from git: single packages by path', async () => {
   await using project = await TempProject.create();
