@@ -150,6 +150,26 @@ describe('the address of a sentinel', () => {
     expect(sentinels[0].accepted).toBe(before + 2);
   });
 
+  it.each(['watch --once', 'watch'])('is probed once for all masters by %s', async (command) => {
+    const names = ['mymaster', 'second', 'third', 'fourth'];
+    for (const one of sentinels)
+      for (const name of names.slice(1)) one.monitor(name, { master: one.master, others: one.others });
+    const firstRequests: string[] = [];
+    balancer.routeBy((request) => {
+      firstRequests.push(request);
+      return 0;
+    });
+    const interrupt = new AbortController();
+    const onOutput = (text: string): void => {
+      const headlines = text.split('\n').filter((line) => line.includes('"headline"'));
+      if (names.every((name) => headlines.some((line) => line.includes(`"${name}"`)))) interrupt.abort();
+    };
+    const args = [...command.split(' '), '--sentinel', formatAddress(balancer), '--json', longTimeoutFlag];
+    await cli(args, { signal: interrupt.signal, onOutput });
+    // Only a probe starts with `SENTINEL MYID` and no other command.
+    expect(firstRequests.filter((request) => request.endsWith('MYID\r\n'))).toHaveLength(10);
+  });
+
   it('is dialed once if it is announced but unusable', async () => {
     await using full = await startFakeSentinel();
     full.reply('ping', '-ERR max number of clients reached\r\n');
