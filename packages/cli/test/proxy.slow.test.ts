@@ -98,6 +98,8 @@ describe('proxy', () => {
     const { address } = JSON.parse(log.split('\n')[0] ?? '') as Listening;
     writeFileSync(cert, renewed.cert);
     await eventually(() => expect(log).toContain('Still serving the previous certificate'));
+    // The log removes the start of the proxy's message, which names an option instead of a flag.
+    expect(log).toMatch(/--listen-key: error:\w+:x509/);
     using before = await connectRedis({ ...address, ca: first.cert });
     writeFileSync(key, renewed.key);
     await eventually(() => expect(log).toContain('"type":"certificate"'));

@@ -189,3 +189,15 @@ it('a TLS connection reaches the second address of a host name', async () => {
   using connection = await servers.connect('node', { host: 'localhost', port });
   expect(await connection.request('PING')).toBe('PONG');
 });
+
+// Only the decoder's messages distinguish these errors from invalid RESP.
+it.each([
+  ['one string', `$${2 ** 26 + 1}\r\n`],
+  ['several strings', `*2\r\n$100\r\n${'x'.repeat(100)}\r\n$${2 ** 26 - 50}\r\n`],
+])('the error for too large a reply of %s names the limit', async (_, reply) => {
+  await using fake = await startFakeNode();
+  fake.reply('client list', reply);
+  const servers = createServers({ nodes: [fake], connectTimeoutMs: 20_000, commandTimeoutMs: 20_000 });
+  using node = await servers.connect('node', fake);
+  await expect(node.request('CLIENT', 'LIST')).rejects.toThrow('exceeds the limit of 64 MiB');
+});

@@ -1,0 +1,89 @@
+// Where neither the code nor the cause of an error identifies the problem, the CLI reads core's message. These tests use
+// real errors, so that they fail if such a message is reworded.
+
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { createServers, type NodeAddress, type ServerOptions } from '@switchmaster/core';
+import { closedPort } from '@switchmaster/test-support/closed-port';
+import { selfSignedCertificate, startFakeNode } from '@switchmaster/testing';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { openMember } from '../src/servers/member.ts';
+import { toConnectionFailure } from '../src/snapshot/connection-failure.ts';
+import { isProcessDown } from '../src/snapshot/master-state.ts';
+import { explainAuthCode } from '../src/terminal/auth-codes.ts';
+import { assertNoLeaks, longTimeouts } from './doctor-support.ts';
+
+assertNoLeaks();
+
+async function errorAt({ host, port }: NodeAddress, node: ServerOptions = {}): Promise<Error> {
+  const servers = createServers({ nodes: [{ host, port }], node, ...longTimeouts });
+  const { connection, error } = await openMember(servers, 'node', { host, port });
+  connection?.close();
+  if (!error) throw new Error('The connection succeeded.');
+  return error;
+}
+
+describe('a rejected connection', () => {
+  it.each([
+    ['WRONGPASS invalid username-password pair', 'wrong username or password (WRONGPASS)'],
+    ['NOAUTH Authentication required.', 'a password is required (NOAUTH)'],
+    ['ERR AUTH failed', 'wrong password (ERR)'],
+  ])('is explained for %s', async (reply, message) => {
+    await using node = await startFakeNode();
+    node.reply('*', `-${reply}\r\n`);
+    const error = await errorAt(node, { password: 'secret' });
+    expect(toConnectionFailure(error)).toEqual({ reason: 'refused', message });
+    expect(explainAuthCode(error.message)).toContain(message);
+  });
+
+  it.each([
+    ['protected', 'DENIED Redis is running in protected mode'],
+    ['full', 'ERR max number of clients reached'],
+  ])('has the reason `%s` for %s', async (reason, reply) => {
+    await using node = await startFakeNode();
+    node.reply('*', `-${reply}\r\n`);
+    expect(toConnectionFailure(await errorAt(node, { password: 'secret' })).reason).toBe(reason);
+  });
+
+  it('has the reason `certificate` even if the cause does not mention one', async () => {
+    const certificate = selfSignedCertificate();
+    await using node = await startFakeNode({ tls: certificate });
+    const tls = { ca: certificate.ca, checkServerIdentity: () => new Error('not accepted') };
+    expect(toConnectionFailure(await errorAt(node, { tls })).reason).toBe('certificate');
+  });
+});
+
+describe('a process', () => {
+  const isDownAt = async (address: NodeAddress, options?: ServerOptions): Promise<boolean> =>
+    isProcessDown({ failure: toConnectionFailure(await errorAt(address, options)) });
+
+  it('is down if its port refuses connections', async () => {
+    expect(await isDownAt({ host: '127.0.0.1', port: closedPort })).toBe(true);
+  });
+
+  it.each(['end', 'resetAndDestroy'] as const)(
+    'is down if a proxy calls %s() on the connection',
+    async (close) => {
+      await using server = createServer((socket) =>
+        socket.on('error', () => {}).once('data', () => socket[close]()),
+      );
+      await once(server.listen(0, '127.0.0.1'), 'listening');
+      expect(await isDownAt({ host: '127.0.0.1', port: (server.address() as AddressInfo).port })).toBe(true);
+    },
+  );
+
+  it('is down if the socket closes before it connects', async () => {
+    await using node = await startFakeNode();
+    const destroy = (message: unknown): void =>
+      queueMicrotask(() => (message as { socket: Socket }).socket.destroy());
+    subscribe('net.client.socket', destroy);
+    onTestFinished(() => void unsubscribe('net.client.socket', destroy));
+    expect(await isDownAt(node)).toBe(true);
+  });
+
+  it('may be running if its name does not resolve', async () => {
+    const lookup: ServerOptions['lookup'] = (_host, _options, done) => done(new Error('ENOTFOUND'), []);
+    expect(await isDownAt({ host: 'node.test', port: 6379 }, { lookup })).toBe(false);
+  });
+});
