@@ -1,9 +1,13 @@
 import {
   checkDeploymentKeys,
+  clientFactoryNames,
+  clientHints,
   clientOptionNames,
+  likelyLibrary,
   replacementFor,
   resolverNames,
   validate,
+  type ClientLibrary,
 } from '@switchmaster/core/internal';
 
 /** The function that the user called. */
@@ -37,19 +41,23 @@ const renamed = new Map([
   ['namespaceSeparator', 'use `keyPrefixSeparator`'],
 ]);
 
+interface Options {
+  readonly resolver?: unknown;
+  readonly client?: unknown;
+}
+
 /** @throws SwitchmasterError `INVALID_OPTION` for unknown or misplaced options, with the place where each belongs. */
-export function checkOptionNames(options: { readonly resolver?: unknown }, caller: Caller): void {
+export function checkOptionNames(options: Options, caller: Caller): void {
   if (typeof options === 'string') {
     const fix = `a string. To connect to a URL, write \`${caller}({ resolver: url })\``;
     throw validate.invalid('options', 'an object', fix);
   }
   const forStore = (keys: string): string => `use ${caller}({ resolver, ${keys} })`;
   const forResolver = (keys: string): string => `use ${caller}({ resolver: { ${keys} } })`;
-  const forClient = (keys: string): string =>
-    `pass a client, as in ${caller}({ resolver, client: createRedis(resolver, { ${keys} }) })`;
+  const forClient = hintsForClient(libraryOf(options ?? {}), caller);
   validate.knownKeys(options, `${caller}()`, optionNames, (key) => {
     if (resolverNames.includes(key)) return forResolver;
-    if (clientOptionNames.has(key)) return forClient;
+    if (clientOptionNames.has(key)) return forClient(key);
     const replacement = replacementFor(key);
     return replacement === undefined ? renamed.get(key) : `in \`resolver\`, ${replacement}`;
   });
@@ -58,4 +66,19 @@ export function checkOptionNames(options: { readonly resolver?: unknown }, calle
     forClient,
     hintFor: (key) => (optionNames.includes(key) ? forStore : undefined),
   });
+}
+
+function hintsForClient(library: ClientLibrary, caller: Caller): (key: string) => validate.Hint {
+  const factory = clientFactoryNames[library];
+  return clientHints(
+    library,
+    (keys) => `pass a client, as in ${caller}({ resolver, client: ${factory}(resolver, { ${keys} }) })`,
+  );
+}
+
+/** The options are not validated yet. */
+function libraryOf(options: Options): ClientLibrary {
+  const { client, resolver } = options;
+  if (client) return 'call' in Object(client) ? 'ioredis' : 'node-redis';
+  return likelyLibrary([...Object.keys(options), ...Object.keys(resolver ?? {})], ['ioredis', 'node-redis']);
 }

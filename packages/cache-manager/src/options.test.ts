@@ -96,6 +96,12 @@ describe.each<[string, (options: object) => unknown]>([
     [{ name: 'm', sentinels: [] }, `in ${name}(); use ${name}({ resolver: { name, sentinels } })`],
     [{ resolver: { namespace: 'a', ttlMs: 1 } }, `of ${name}(); use ${name}({ resolver, namespace, ttlMs })`],
     [{ resolver: { db: 1 } }, `${name}({ resolver, client: createRedis(resolver, { db }) })`],
+    [{ database: 1 }, 'createClient(resolver, { database })'],
+    [{ resolver: { database: 1 } }, 'createClient(resolver, { database })'],
+    [{ databaseId: 1 }, 'createRedis(resolver, { db })'],
+    [{ db: 1, socket: {}, RESP: 3 }, 'createClient(resolver, { database })'],
+    [{ client: { sendCommand() {} }, db: 1 }, 'createClient(resolver, { database })'],
+    [{ client: { call() {} }, database: 1 }, 'createRedis(resolver, { db })'],
     [{ db: 1, ttl: 1 }, '{ db }) })\n- `ttl`: use `ttlMs`'],
     [{ password: 'secret' }, `in ${name}(); in \`resolver\`, use`],
   ])('%j', (options, message) => {

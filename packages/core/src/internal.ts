@@ -10,6 +10,12 @@ export { decodeRaisedDownAfter } from './guard/down-after-override.ts';
 export { decodePause, encodePause, type SentinelPause } from './guard/pause.ts';
 export { parseMonitoredMaster, type MonitoredMaster } from './guard/queries.ts';
 export { countKeys, lossOnResync, mayReplaceMaster } from './guard/restarted-master.ts';
+export {
+  clientFactoryNames,
+  clientHints,
+  likelyLibrary,
+  type ClientLibrary,
+} from './options/client-hints.ts';
 export { defaultCommandTimeoutMs } from './options/deployment.ts';
 export { settingsFromEnv } from './options/environment.ts';
 export { failoverOptionNames, pickFailoverOptions, type FailoverOptions } from './options/failover.ts';

@@ -1,7 +1,8 @@
+import { clientOptionNames } from '@switchmaster/core/internal';
 import { expectWarnings, warningsOf } from '@switchmaster/test-support/warnings';
 import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
-import { createRedis, sentinelConnection } from './index.ts';
+import { createRedis, sentinelConnection, type FollowingOptions } from './index.ts';
 
 const deployment = { name: 'mymaster', sentinels: [] };
 
@@ -48,4 +49,35 @@ test('one object may be both arguments, and `name` is an option of ioredis', () 
   const options = { url, switchOn: 'announcement' } as const;
   const client = createRedis(options, lazy(options));
   expect(client.duplicate({ name: 'other' }).status).toBe('wait');
+});
+
+test.each(['db', 'database', 'databaseId'])('the advice for `%s` is `db`', (name) => {
+  expect(() => createRedis({ ...deployment, [name]: 3 })).toThrow('createRedis({ … }, { db })');
+});
+
+test('the advice names only options that the client has', async () => {
+  const options = { ...deployment, ...Object.fromEntries([...clientOptionNames].map((name) => [name, 1])) };
+  const message = await Promise.resolve(options)
+    .then(createRedis)
+    .then(() => '', String);
+  const advised = message.match(/(?<=\(\{ … \}, \{ )\w+(, \w+)*/g)?.flatMap((names) => names.split(', '));
+  // prettier-ignore
+  const expected: (keyof FollowingOptions)[] = [
+    'db', 'keyPrefix', 'role', 'preferredSlaves', 'connectionName', 'readOnly', 'lazyConnect',
+    'retryStrategy', 'reconnectOnError', 'maxRetriesPerRequest', 'connectTimeout', 'commandTimeout',
+    'enableReadyCheck', 'enableOfflineQueue', 'enableAutoPipelining', 'autoResendUnfulfilledCommands',
+    'keepAlive', 'autoResubscribe', 'showFriendlyErrorStack', 'scripts', 'protocol', 'durable',
+    'readReplicas',
+  ];
+  expect(new Set(advised)).toEqual(new Set(expected));
+});
+
+test.each([
+  ['database', '{ ...sentinelConnection({ … }), db }'],
+  ['role', 'use sentinelConnection({ … }, { role })'],
+  ['readFrom', 'use createRedis({ … }, { readReplicas })'],
+  ['RESP', 'protocol } (requires ioredis 6 or later)'],
+  ['pingInterval', 'the ioredis adapter does not support it'],
+])('the advice of sentinelConnection() for `%s`', (name, advice) => {
+  expect(() => sentinelConnection({ ...deployment, [name]: 1 })).toThrow(advice);
 });

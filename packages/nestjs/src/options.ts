@@ -6,7 +6,7 @@ import {
   type WithNodesOrUrl,
   type ResolverOptions,
 } from '@switchmaster/core';
-import { checkDeploymentKeys, validate } from '@switchmaster/core/internal';
+import { checkDeploymentKeys, clientHints, likelyLibrary, validate } from '@switchmaster/core/internal';
 import { isClientDriver, type ClientDriver } from './client-driver.ts';
 import type { EventSink } from './connection/events.ts';
 import { defaultConnectionName, type RedisReference } from './tokens.ts';
@@ -114,7 +114,7 @@ export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOpti
   rejectExtras(resolver);
   checkDeploymentKeys(resolver, {
     context: 'forRoot() or forRootAsync()',
-    forClient: (keys) => `use \`client: ioredis({ ${keys} })\`, or the same with nodeRedis()`,
+    forClient: hintsForDriver(client, Object.keys(resolver)),
     ownNames: moduleOptionNames,
   });
   if (onClientCreated !== undefined && typeof onClientCreated !== 'function') {
@@ -131,6 +131,16 @@ export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOpti
     events,
     onClientCreated,
   };
+}
+
+function hintsForDriver(driver: unknown, names: readonly string[]): (key: string) => validate.Hint {
+  const library = isClientDriver(driver) ? driver.library : likelyLibrary(names, ['ioredis', 'node-redis']);
+  if (library === 'ioredis') return clientHints(library, (keys) => `use \`client: ioredis({ ${keys} })\``);
+  if (library !== 'node-redis') return () => `configure the ${library} client in its driver instead`;
+  return clientHints(
+    library,
+    (keys) => `use \`client: nodeRedis({ ${keys} })\`, or the same with nodeRedisPool()`,
+  );
 }
 
 /** Rejects `connectionName` and `isGlobal`. `forRoot()` strips both, so here they can only come from a factory. */

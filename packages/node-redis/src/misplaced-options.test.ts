@@ -1,6 +1,8 @@
+import { clientOptionNames } from '@switchmaster/core/internal';
 import { expectWarnings, warningsOf } from '@switchmaster/test-support/warnings';
+import type { RedisClientOptions } from 'redis';
 import { expect, test } from 'vitest';
-import { createClient, createClientPool, createSentinel } from './index.ts';
+import { createClient, createClientPool, createSentinel, type FollowingOptions } from './index.ts';
 
 const deployment = { name: 'mymaster', sentinels: [] };
 
@@ -57,3 +59,32 @@ test.each(['nodeClientOptions', 'sentinelClientOptions'])(
     ]);
   },
 );
+
+test.each(['db', 'database', 'databaseId'])('the advice for `%s` is `database`', (name) => {
+  expect(() => createClient({ ...deployment, [name]: 3 })).toThrow('createClient({ … }, { database })');
+});
+
+test('the advice names only options that the client has', async () => {
+  const options = { ...deployment, ...Object.fromEntries([...clientOptionNames].map((name) => [name, 1])) };
+  const message = await Promise.resolve(options)
+    .then(createClient)
+    .then(() => '', String);
+  const advised = message.match(/(?<=\(\{ … \}, \{ )\w+(, \w+)*/g)?.flatMap((names) => names.split(', '));
+  // prettier-ignore
+  const expected: (keyof FollowingOptions<RedisClientOptions>)[] = [
+    'database', 'keyPrefix', 'role', 'name', 'socket', 'commandOptions', 'RESP', 'disableOfflineQueue',
+    'pingInterval', 'modules', 'scripts', 'durable', 'readReplicas', 'repeat',
+  ];
+  expect(new Set(advised)).toEqual(new Set(expected));
+});
+
+test.each([
+  ['db', 'createClientPool({ … }, { database })'],
+  ['commandTimeout', '{ commandOptions: { timeout } }'],
+  ['connectTimeout', '{ socket: { connectTimeout } }'],
+  ['retryStrategy', '{ socket: { reconnectStrategy } }'],
+  ['keyPrefix', '{ keyPrefix }) (requires node-redis 6.1 or later)'],
+  ['lazyConnect', 'the node-redis adapter does not support it'],
+])('the advice of createClientPool() for `%s`', (name, advice) => {
+  expect(() => createClientPool({ ...deployment, [name]: 1 })).toThrow(advice);
+});

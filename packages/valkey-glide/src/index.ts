@@ -24,7 +24,7 @@ export type { GlideOptions } from './options.ts';
  * const client = createGlideClient(process.env.REDIS_URL ?? 'redis://localhost:6379'); // with or without Sentinel
  */
 export function createGlideClient(source: Resolver | Deployment, options: GlideOptions = {}): GlideClient {
-  checkFirstArgument(source, 'createGlideClient');
+  checkFirstArgument(source, 'createGlideClient', 'GLIDE');
   warnOfResolverOptions(options, source);
   return createFacade(new Calls(source, options));
 }

@@ -3,6 +3,7 @@
 import { hasBrand, resolverBrand } from '../cross-copy.ts';
 import { SwitchmasterError } from '../errors.ts';
 import { knownKeys, unset, type Hint } from '../validate.ts';
+import { clientFactoryNames, clientHints, likelyLibrary, type ClientLibrary } from './client-hints.ts';
 import { clientOptionNames, replacementFor } from './hints.ts';
 import type { ResolverOptions } from './types.ts';
 
@@ -29,37 +30,49 @@ export const resolverNames: readonly string[] = [...setNames, ...resolverOnlyNam
 export interface Caller {
   /** Where the user wrote the options, such as `the first argument of createRedis()`. */
   readonly context: string;
-  /** Where the options of a client go. */
-  readonly forClient?: Hint;
+  /** Where an option of a client goes. */
+  readonly forClient?: string | ((key: string) => Hint);
   /** Where the function's own options go. */
   readonly hintFor?: (key: string) => Hint | undefined;
   /** The function's own options, if it takes them in the same object. */
   readonly ownNames?: readonly string[];
 }
 
-const forAnyClient: Hint = (keys) => `use the client's options, as in createRedis(resolver, { ${keys} })`;
+function forAnyClient(source: unknown): (key: string) => Hint {
+  const library = likelyLibrary(Object.keys(source ?? {}));
+  const factory = clientFactoryNames[library];
+  return clientHints(library, (keys) => `use the client's options, as in ${factory}(resolver, { ${keys} })`);
+}
 
 /**
  * Throws if resolver options have unknown keys, and says where each belongs. A package calls this before it creates
  * the resolver, so that the error names the function that the user called. Resolvers and URLs pass.
  */
 export function checkDeploymentKeys(source: unknown, caller: Caller): void {
-  const { context, forClient = forAnyClient, hintFor, ownNames = [] } = caller;
+  const { context, hintFor, ownNames = [] } = caller;
   if (typeof source === 'string' || hasBrand(source, resolverBrand)) return;
   if (source === undefined)
     throw new SwitchmasterError('INVALID_OPTION', `${context} expects options or a URL, got ${unset}`);
-  knownKeys(source, context, [...resolverNames, ...ownNames], (key) =>
-    clientOptionNames.has(key) ? (hintFor?.(key) ?? forClient) : (replacementFor(key) ?? hintFor?.(key)),
-  );
+  const { forClient = forAnyClient(source) } = caller;
+  knownKeys(source, context, [...resolverNames, ...ownNames], (key) => {
+    if (!clientOptionNames.has(key)) return replacementFor(key) ?? hintFor?.(key);
+    return hintFor?.(key) ?? (typeof forClient === 'string' ? forClient : forClient(key));
+  });
 }
 
 /** {@link checkDeploymentKeys} for a function such as `createRedis(resolver, clientOptions)`. */
-export function checkFirstArgument(source: unknown, functionName: string): void {
-  const forClient: Hint = (keys) => `use the second argument: ${functionName}({ … }, { ${keys} })`;
+export function checkFirstArgument(
+  source: unknown,
+  functionName: string,
+  library: ClientLibrary,
+  exceptions?: ReadonlyMap<string, string>,
+): void {
+  const place: Hint = (keys) => `use the second argument: ${functionName}({ … }, { ${keys} })`;
   // Client libraries have more options than are listed here, so any other name may be one of theirs, or a typo.
   const forOthers = `client options go in the second argument; valid options: ${resolverNames.join(', ')}`;
   checkDeploymentKeys(source, {
     context: `the first argument of ${functionName}()`,
-    hintFor: (key) => (clientOptionNames.has(key) ? forClient : forOthers),
+    forClient: clientHints(library, place, exceptions),
+    hintFor: (key) => (clientOptionNames.has(key) ? undefined : forOthers),
   });
 }

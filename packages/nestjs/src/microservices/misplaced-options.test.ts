@@ -15,3 +15,16 @@ test('a resolver option in the second argument causes a warning', () => {
   const { options } = sentinelTransport('redis://127.0.0.1:1', { roleIntervalMs: 5 } as object);
   expect(new Redis({ ...(options as object), lazyConnect: true }).status).toBe('wait');
 });
+
+test.each([
+  ['database', 'sentinelTransport({ … }, { db })'],
+  ['retryStrategy', 'sentinelTransport({ … }, { retryAttempts, retryDelay })'],
+  ['role', 'remove it'],
+  ['preferredSlaves', 'remove it'],
+  ['readReplicas', 'remove it'],
+  ['readFrom', 'remove it'],
+  ['durable', 'remove it'],
+  ['lazyConnect', 'remove it'],
+])('the advice for `%s` names no option that the transport ignores', (name, advice) => {
+  expect(() => sentinelTransport({ ...deployment, [name]: 1 })).toThrow(advice);
+});

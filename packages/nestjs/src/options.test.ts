@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import type { ClientDriver } from './client-driver.ts';
+import { ioredis } from './ioredis/index.ts';
+import { nodeRedis, nodeRedisPool } from './node-redis/index.ts';
+import { parseOptions } from './options.ts';
+
+test.each<[string, string, ClientDriver | false]>([
+  ['database', 'ioredis({ db })', ioredis()],
+  ['db', 'nodeRedis({ database })', nodeRedis()],
+  ['databaseId', 'nodeRedis({ database })`, or the same with nodeRedisPool()', nodeRedisPool()],
+  ['lazyConnect', 'the node-redis adapter does not support it', nodeRedis()],
+  ['database', 'nodeRedis({ database })', false],
+  ['databaseId', 'ioredis({ db })', false],
+  ['db', 'configure the custom client in its driver', { ...ioredis(), library: 'custom' }],
+])('the advice for `%s` depends on the driver: %s', (name, advice, client) => {
+  expect(() => parseOptions({ name: 'mymaster', sentinels: [], client, [name]: 1 })).toThrow(advice);
+});
