@@ -165,7 +165,9 @@ test('keeps at most 1,000 idle reply channels, and subscribes again to one that 
   await using running = await run(cluster);
   const channels = (): Promise<unknown> => master.command('PUBSUB', 'CHANNELS', '*.reply');
   expect(await double(running.proxy, 1)).toBe(2);
-  const requests = Array.from({ length: 1100 }, (_, id) => running.proxy.send(`device.${id}`, 1).subscribe());
+  // The channel of an object pattern is named by Nest's `normalizePattern()`.
+  const patterns = Array.from({ length: 1100 }, (_, id) => (id % 2 === 0 ? `device.${id}` : { device: id }));
+  const requests = patterns.map((pattern) => running.proxy.send(pattern, 1).subscribe());
   await eventually(async () => expect(await channels()).toHaveLength(1101));
   for (const request of requests) request.unsubscribe();
   expect(await double(running.proxy, 2)).toBe(4);
@@ -203,6 +205,20 @@ test('requests and listen() report an unknown master name', async () => {
   // Nest is reconnecting now.
   await expect(double(proxy, 2)).rejects.toThrow(message);
   await Promise.all([proxy.close(), server.close()]);
+});
+
+test.each([
+  ['publisher', 0],
+  ['subscriber', 1],
+])('a request reports the cause if only the %s is reconnecting', async (_, index) => {
+  await cluster.settled();
+  await using running = await run(cluster);
+  expect(await double(running.proxy, 1)).toBe(2);
+  const client = running.proxy.unwrap<Redis[]>()[index];
+  const cause = new Error('The connection failed.');
+  client?.emit('error', cause);
+  client?.emit('reconnecting');
+  await expect(double(running.proxy, 2)).rejects.toBe(cause);
 });
 
 test.each(['freeze', 'kill'] as const)(
