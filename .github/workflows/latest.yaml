@@ -29,7 +29,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
-      - run: npx --yes pnpm@12 update --recursive --latest ioredis @ioredis/commands iovalkey redis @valkey/valkey-glide bullmq
+      - run: npx --yes pnpm@12 update --recursive --latest ioredis @ioredis/commands iovalkey redis @redis/client @valkey/valkey-glide bullmq
       - run: npx --yes pnpm@12 test --all conformance packages/ioredis packages/node-redis packages/valkey-glide
 
   keyv-and-nest:
@@ -40,6 +40,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
+      - run: npx --yes pnpm@12 update --recursive --latest ioredis iovalkey redis @redis/client
       # Without --latest, to stay within the supported ranges: the store depends on Keyv 5.
       - run: npx --yes pnpm@12 update --recursive keyv keyv6 cache-manager '@nestjs/*'
       - run: npx --yes pnpm@12 test --all packages/cache-manager packages/nestjs
