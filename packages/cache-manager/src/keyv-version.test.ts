@@ -1,9 +1,11 @@
 import { runInThisContext } from 'node:vm';
+import { CacheModule } from '@nestjs/cache-manager';
+import { Test } from '@nestjs/testing';
 import { Keyv } from 'keyv';
 import { Keyv as Keyv6 } from 'keyv6';
 import { expect, it } from 'vitest';
 import { createStore } from './create-store.ts';
-import { assertKeyv5 } from './keyv-version.ts';
+import { assertKeyv5, assertNotWrappedByNest } from './keyv-version.ts';
 import { SwitchmasterStore } from './store.ts';
 
 const client = {
@@ -40,4 +42,11 @@ it.each([
   ['the result of createStore()', () => createStore({ client })],
 ])('throws if CacheModule wraps %s in Keyv 6', (_, create) => {
   expect(() => wrapAsNest(Keyv6, create())).toThrow(/wrapped the store in Keyv 6.*wrap\(\) never hits/);
+});
+
+it('recognizes the installed CacheModule in a stack trace', async () => {
+  // Here Nest loads Keyv 5, whose constructor sets `namespace` instead of reading `capabilities`.
+  const store = Object.defineProperty(new Map(), 'namespace', { set: assertNotWrappedByNest });
+  const imports = [CacheModule.register({ stores: [store as never] })];
+  await expect(Test.createTestingModule({ imports }).compile()).rejects.toThrow('wrapped the store');
 });

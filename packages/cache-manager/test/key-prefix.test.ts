@@ -23,6 +23,15 @@ it.each([false, true])(
   },
 );
 
+it("detects the prefix from the command that ioredis' call() builds", () => {
+  const client = autoDisconnect(new Redis(master.url, prefixed));
+  // A failed detection also reports a prefix, so use a command that gets none.
+  Reflect.set(client, 'call', function (this: Redis, _command: string, key: string): unknown {
+    return Reflect.apply(Reflect.get(Redis.prototype, 'call'), this, ['ECHO', key]);
+  });
+  expect(parseKeyPrefixes(undefined, client)).toEqual({ ofClient: '', ofStore: '', ignored: 'p:' });
+});
+
 it.each(['', 'other:', 1])("rejects the prefix %j beside the client's, on every client", (keyPrefix) => {
   for (const client of [new Redis(master.url, prefixed), new Valkey(master.url, prefixed)])
     expect(() => createStore({ client, keyPrefix: keyPrefix as string })).toThrow("begins with the client's");

@@ -48,6 +48,10 @@ const programs: readonly Program[] = [
     },
   },
   {
+    title: 'a lease is open and ready',
+    run: (sentinel) => sentinel.use(async ({ isOpen, isReady }) => ({ isOpen, isReady })),
+  },
+  {
     title: 'use() keeps the type mapping of a view',
     run: (sentinel) => sentinel.withTypeMapping(asBuffers).use((lease) => lease.echo('x')),
   },
