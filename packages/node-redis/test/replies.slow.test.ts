@@ -134,9 +134,8 @@ describe.each(clientsForLevel(libraries))('%s', (name, library) => {
     const first = push('first');
     socket.destroy(new Error('broken'));
     const replies = await Promise.all([first, push('second'), push('third')]);
-    const canPause = !name.endsWith('without _pause()');
-    assert.deepEqual(replies, canPause ? [1, 2, 3] : ['rejected', 'rejected', 'rejected']);
-    assert.deepEqual(await client.lRange('calls', 0, -1), canPause ? ['first', 'second', 'third'] : []);
+    assert.deepEqual(replies, [1, 2, 3]);
+    assert.deepEqual(await client.lRange('calls', 0, -1), ['first', 'second', 'third']);
     client.destroy();
   });
 });
