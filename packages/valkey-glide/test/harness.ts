@@ -32,7 +32,7 @@ export const harness: ConformanceHarness<Resolver, SentinelSet> = {
   },
 };
 
-function wrap(client: DifferentialClient): ConformanceClient {
+export function wrap(client: DifferentialClient): ConformanceClient {
   let isEnded = false;
   const markingEnded =
     <Result>(end: () => Result) =>
