@@ -224,7 +224,8 @@ export class Cluster implements AsyncDisposable {
         : this.#registry.sentinel(options.via);
     if (!leader) throw new Error('Cannot start a failover: no sentinel is running.');
     const timeoutMs = options.timeoutMs ?? 30_000;
-    await eventually(() => this.#planned.begin(leader, name, timeoutMs), {
+    const retryUntil = performance.now() + timeoutMs;
+    await eventually(() => this.#planned.begin(leader, name, retryUntil), {
       timeoutMs,
       intervalMs: pollIntervalMs,
       what: `${leader.address} to accept a failover of ${name}`,

@@ -14,11 +14,11 @@ export class PlannedFailovers {
   readonly #lastByName = new Map<string, PlannedFailover>();
 
   /**
-   * `timeoutMs` must outlast the caller's retries. A request that times out, as in an event-loop stall, may have been
-   * accepted, so a retry would start a second failover.
+   * No request times out before `retryUntil`, when the caller stops retrying. One that times out, as in an event-loop
+   * stall, may have been accepted, so a retry would start a second failover.
    */
-  async begin(leader: ClusterSentinel, name: string, timeoutMs: number): Promise<void> {
-    using poller = new PollingClient(timeoutMs);
+  async begin(leader: ClusterSentinel, name: string, retryUntil: number): Promise<void> {
+    using poller = new PollingClient(Math.max(0, Math.ceil(retryUntil - performance.now())));
     const from = await masterAddress(poller, leader, name);
     const { 'config-epoch': epoch } = await masterRow(poller, leader, name);
     await poller.command(leader, 'SENTINEL', 'FAILOVER', name);

@@ -5,7 +5,7 @@ import { type Reply, ReplyError } from '../wire/resp.ts';
 /** The interval between polls of a sentinel. Sentinel acts on a timer that fires every 52 to 100 ms. */
 export const pollIntervalMs = 50;
 
-const minTimeoutMs = 1000;
+const replyTimeoutMs = 1000;
 /** `setTimeout()` fires at once if the delay is longer. */
 const maxTimeoutMs = 2 ** 31 - 1;
 
@@ -14,8 +14,9 @@ export class PollingClient implements Disposable {
   readonly #clients = new Map<Member, Promise<RedisClient>>();
   readonly #timeoutMs: number;
 
-  constructor(timeoutMs: number = minTimeoutMs) {
-    this.#timeoutMs = Math.min(Math.max(timeoutMs, minTimeoutMs), maxTimeoutMs);
+  /** `extraMs` is added to the timeout of each request. */
+  constructor(extraMs: number = 0) {
+    this.#timeoutMs = Math.min(replyTimeoutMs + extraMs, maxTimeoutMs);
   }
 
   async command(member: Member, ...args: readonly (string | number)[]): Promise<Reply> {
