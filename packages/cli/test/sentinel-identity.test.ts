@@ -122,6 +122,23 @@ describe('the address of a sentinel', () => {
     expect(await addressesOfFirst(through(named()))).toEqual([formatAddress(first)]);
   });
 
+  it("does not depend on another master's sentinels", async (context) => {
+    requireLoopbacks(context);
+    const [first] = sentinels;
+    const { port, master } = first;
+    await using other = await startFakeSentinel({ host: loopback.replace(/1$/, '2'), port, master });
+    resolveTo(first.host, other.host);
+    const shared = new KnownBalancers();
+    const isBypassed = async (): Promise<boolean> => {
+      const balancers = new KnownBalancers(shared);
+      (await openDeployment(through(named()), signal, { balancers }))[Symbol.dispose]();
+      return balancers.sentinels.length > 0;
+    };
+    expect(await isBypassed()).toBe(false);
+    first.others = [...first.others, other];
+    expect(await isBypassed()).toBe(true);
+  });
+
   it('stays the configured one if that always leads to the same sentinel', async () => {
     balancer.route(0);
     expect(await addressesOfFirst(through(balancer))).toEqual([formatAddress(balancer)]);
