@@ -41,6 +41,8 @@ const renamed = new Map([
   ['namespaceSeparator', 'use `keyPrefixSeparator`'],
 ]);
 
+const replicaHints = new Map([['role', 'remove it, because the store writes to the master']]);
+
 interface Options {
   readonly resolver?: unknown;
   readonly client?: unknown;
@@ -73,6 +75,7 @@ function hintsForClient(library: ClientLibrary, caller: Caller): (key: string) =
   return clientHints(
     library,
     (keys) => `pass a client, as in ${caller}({ resolver, client: ${factory}(resolver, { ${keys} }) })`,
+    replicaHints,
   );
 }
 

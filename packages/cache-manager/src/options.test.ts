@@ -98,6 +98,7 @@ describe.each<[string, (options: object) => unknown]>([
     [{ resolver: { db: 1 } }, `${name}({ resolver, client: createRedis(resolver, { db }) })`],
     [{ database: 1 }, 'createClient(resolver, { database })'],
     [{ resolver: { database: 1 } }, 'createClient(resolver, { database })'],
+    [{ role: 'replica' }, 'remove it, because the store writes to the master'],
     [{ databaseId: 1 }, 'createRedis(resolver, { db })'],
     [{ db: 1, socket: {}, RESP: 3 }, 'createClient(resolver, { database })'],
     [{ client: { sendCommand() {} }, db: 1 }, 'createClient(resolver, { database })'],

@@ -77,7 +77,8 @@ test.each([
   ['role', 'use sentinelConnection({ … }, { role })'],
   ['readFrom', 'use createRedis({ … }, { readReplicas })'],
   ['RESP', 'protocol } (requires ioredis 6 or later)'],
-  ['pingInterval', 'the ioredis adapter does not support it'],
+  ['disableOfflineQueue', '`enableOfflineQueue`, with the opposite value'],
+  ['pingInterval', 'the ioredis adapter has no equivalent'],
 ])('the advice of sentinelConnection() for `%s`', (name, advice) => {
   expect(() => sentinelConnection({ ...deployment, [name]: 1 })).toThrow(advice);
 });

@@ -84,7 +84,8 @@ test.each([
   ['connectTimeout', '{ socket: { connectTimeout } }'],
   ['retryStrategy', '{ socket: { reconnectStrategy } }'],
   ['keyPrefix', '{ keyPrefix }) (requires node-redis 6.1 or later)'],
-  ['lazyConnect', 'the node-redis adapter does not support it'],
+  ['enableOfflineQueue', '`disableOfflineQueue`, with the opposite value'],
+  ['lazyConnect', 'the node-redis adapter has no equivalent'],
 ])('the advice of createClientPool() for `%s`', (name, advice) => {
   expect(() => createClientPool({ ...deployment, [name]: 1 })).toThrow(advice);
 });

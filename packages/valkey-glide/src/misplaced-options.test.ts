@@ -23,3 +23,10 @@ test('the advice names only options that the client has', async () => {
   ];
   expect(new Set(advised)).toEqual(new Set(expected));
 });
+
+test.each([
+  ['RESP', '`protocol`, which takes a `ProtocolVersion`'],
+  ['commandTimeout', '`requestTimeout`, but `masterTimeoutMs`'],
+])('the advice for `%s` says how the equivalent differs', (name, advice) => {
+  expect(() => createGlideClient({ ...deployment, [name]: 2 })).toThrow(advice);
+});

@@ -43,6 +43,14 @@ const equivalents: readonly Partial<Record<ClientLibrary, string>>[] = [
   { ioredis: 'readReplicas', 'node-redis': 'readReplicas', GLIDE: 'readFrom' },
 ];
 
+/** How an option differs from its equivalents, where copying the value would silently have another effect. */
+const differences: Readonly<Record<string, string>> = {
+  'ioredis enableOfflineQueue': 'with the opposite value',
+  'node-redis disableOfflineQueue': 'with the opposite value',
+  'GLIDE protocol': 'which takes a `ProtocolVersion`',
+  'GLIDE requestTimeout': 'but `masterTimeoutMs` limits the wait for a master',
+};
+
 /** Earlier versions ignore these options. */
 const minVersions: Readonly<Record<string, string>> = {
   'ioredis protocol': '6',
@@ -60,15 +68,20 @@ export function clientHints(
 ): (key: string) => Hint {
   return (key) => {
     const name = nameIn(library, key);
-    if (name === undefined) return `the ${library} adapter does not support it, so remove or replace it`;
+    if (name === undefined) return `the ${library} adapter has no equivalent, so omit any such option`;
     const exception = exceptions?.get(name);
     if (exception !== undefined) return exception;
     const version = minVersions[`${library} ${name}`];
     const fix = version ? `${place(name)} (requires ${library} ${version} or later)` : place(name);
-    if (name !== key) return `with ${library}, the closest option is \`${name}\`; ${fix}`;
+    if (name !== key) return `${describeEquivalent(library, name)}; ${fix}`;
     // Options that share a function are listed in one example.
     return version ? fix : place;
   };
+}
+
+function describeEquivalent(library: ClientLibrary, name: string): string {
+  const difference = differences[`${library} ${name}`];
+  return `with ${library}, the closest option is \`${name}\`${difference ? `, ${difference}` : ''}`;
 }
 
 function nameIn(library: ClientLibrary, key: string): string | undefined {
