@@ -50,13 +50,16 @@ jobs:
   servers:
     name: test (${{ matrix.server }})
     runs-on: ubuntu-latest
-    container: ${{ matrix.server }}
+    container: { image: '${{ matrix.server }}', options: --init }
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
         server: ['redis:6.2', 'redis:7', 'redis:8', 'valkey/valkey:8', 'valkey/valkey:9']
     steps:
+      # The tests need git and ps, and the checkout with git needs certificates.
+      - run: apt-get -qq update && apt-get -qq -y install --no-install-recommends ca-certificates git procps
+        env: { DEBIAN_FRONTEND: noninteractive }
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
