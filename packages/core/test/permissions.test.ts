@@ -156,7 +156,13 @@ describe('the documented least-privilege users', () => {
     );
     // The server logs each denial, so the command is not retried soon.
     const [log] = await Promise.all(cluster.sentinelHandles.map((one) => one.command('ACL', 'LOG')));
-    expect(Math.max(...toList(log).map((entry) => Number(toList(entry)[1])))).toBeLessThan(4);
+    expect(log).not.toEqual([]);
+    for (const entry of toList(log).map(toList)) {
+      const field = (name: string): Reply | undefined => entry[entry.indexOf(name) + 1];
+      // Before Redis 7.0, the four denied subcommands of SENTINEL share one entry.
+      const commands = field('object') === 'sentinel' ? 4 : 1;
+      expect(field('count')).toBeLessThanOrEqual(3 * commands);
+    }
   });
 });
 
