@@ -188,7 +188,8 @@ test('a read whose reply ends the connection fails, and the others succeed', asy
   await master.command('SETRANGE', 'large', 2_000_000, 'x');
   await master.command('CONFIG', 'SET', 'client-output-buffer-limit', 'normal 1mb 0 0');
   const { all } = connect({ reconnect: true });
-  expect(await all('GET a', 'GET large', 'GET b')).toEqual([
+  // Valkey 9.1 does not copy the value of a GET into the output buffer, so that reply would not exceed the limit.
+  expect(await all('GET a', 'GETRANGE large 0 -1', 'GET b')).toEqual([
     '$-1',
     expect.stringMatching(/^-IN_DOUBT .*client-output-buffer-limit/),
     '$-1',
