@@ -1,5 +1,5 @@
 import { describe } from '@switchmaster/test-support/loopbacks';
-import { type Cluster, type ClusterSentinel, startCluster } from '@switchmaster/testing';
+import { type Cluster, type ClusterSentinel, eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { assertNoLeaks } from './doctor-support.ts';
 import { awaitReconnection, cli, flagsOf, Load } from './switchover-support.ts';
@@ -15,6 +15,23 @@ const timeout = 120_000;
 function leaderOf({ sentinelHandles: [leader] }: Cluster): ClusterSentinel {
   if (!leader) throw new Error('the cluster has no sentinel');
   return leader;
+}
+
+/** Makes the leader connect to every node as `user`. */
+async function authenticateLeader(cluster: Cluster, user: string, password: string): Promise<void> {
+  const leader = leaderOf(cluster);
+  await leader.command('SENTINEL', 'SET', cluster.name, 'auth-user', user, 'auth-pass', password);
+  const id = (await leader.command('SENTINEL', 'MYID')) as string;
+  const connection = new RegExp(`^id=(\\d+) .* name=sentinel-${id.slice(0, 8)}-cmd .* user=(\\S+)`, 'm');
+  for (const node of cluster.nodes) {
+    await eventually(async () => {
+      const [, client, current] = connection.exec((await node.command('CLIENT', 'LIST')) as string) ?? [];
+      // Before Redis 7.0, a sentinel keeps its connections when its credentials change.
+      if (client && current !== user) await node.command('CLIENT', 'KILL', 'ID', client);
+      expect(current).toBe(user);
+    });
+  }
+  await awaitReconnection(cluster, 0);
 }
 
 /** Runs a switchover in which `fault` begins after `step`, and returns the output. */
@@ -54,8 +71,7 @@ describe('another sentinel takes over, and no write is lost, if the leader', () 
       nodeUsers: ['user leader on >secret ~* &* +@all'],
     });
     const leader = leaderOf(cluster);
-    await leader.command('SENTINEL', 'SET', cluster.name, 'auth-user', 'leader', 'auth-pass', 'secret');
-    await awaitReconnection(cluster, 0);
+    await authenticateLeader(cluster, 'leader', 'secret');
     using load = await Load.start(cluster, 'switchmaster-ioredis', { perSecond: 100 });
     // This has the effect of a link that is cut at the promotion, but does not depend on timing.
     const setRule = (rule: string): Promise<unknown> =>
