@@ -41,7 +41,14 @@ const renamed = new Map([
   ['namespaceSeparator', 'use `keyPrefixSeparator`'],
 ]);
 
-const replicaHints = new Map([['role', 'remove it, because the store writes to the master']]);
+const ownTimeouts = "for timeouts, use the store's `readTimeoutMs` and `writeTimeoutMs`";
+
+/** The client options that do not apply to a store. */
+const storeHints = new Map([
+  ['role', 'remove it, because the store writes to the master'],
+  ['commandOptions', ownTimeouts],
+  ['commandOptions: { timeout }', ownTimeouts],
+]);
 
 interface Options {
   readonly resolver?: unknown;
@@ -75,7 +82,7 @@ function hintsForClient(library: ClientLibrary, caller: Caller): (key: string) =
   return clientHints(
     library,
     (keys) => `pass a client, as in ${caller}({ resolver, client: ${factory}(resolver, { ${keys} }) })`,
-    replicaHints,
+    storeHints,
   );
 }
 

@@ -78,7 +78,9 @@ test.each([
   ['readFrom', 'use createRedis({ … }, { readReplicas })'],
   ['RESP', 'protocol } (requires ioredis 6 or later)'],
   ['disableOfflineQueue', '`enableOfflineQueue`, with the opposite value'],
-  ['pingInterval', 'the ioredis adapter has no equivalent'],
+  ['commandOptions', 'for an alternative'],
+  ['socket', 'for an alternative'],
+  ['pingInterval', 'the ioredis adapter uses no such option'],
 ])('the advice of sentinelConnection() for `%s`', (name, advice) => {
   expect(() => sentinelConnection({ ...deployment, [name]: 1 })).toThrow(advice);
 });

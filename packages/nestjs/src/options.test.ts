@@ -8,7 +8,7 @@ test.each<[string, string, ClientDriver | false]>([
   ['database', 'ioredis({ db })', ioredis()],
   ['db', 'nodeRedis({ database })', nodeRedis()],
   ['databaseId', 'nodeRedis({ database })`, or the same with nodeRedisPool()', nodeRedisPool()],
-  ['lazyConnect', 'the node-redis adapter has no equivalent', nodeRedis()],
+  ['lazyConnect', 'the node-redis adapter uses no such option', nodeRedis()],
   ['database', 'nodeRedis({ database })', false],
   ['databaseId', 'ioredis({ db })', false],
   ['db', 'configure the custom client in its driver', { ...ioredis(), library: 'custom' }],

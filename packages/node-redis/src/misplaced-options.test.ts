@@ -81,11 +81,13 @@ test('the advice names only options that the client has', async () => {
 test.each([
   ['db', 'createClientPool({ … }, { database })'],
   ['commandTimeout', '{ commandOptions: { timeout } }'],
+  ['commandTimeout', 'does not limit a command that has been sent'],
+  ['preferredSlaves', 'for an alternative'],
   ['connectTimeout', '{ socket: { connectTimeout } }'],
   ['retryStrategy', '{ socket: { reconnectStrategy } }'],
   ['keyPrefix', '{ keyPrefix }) (requires node-redis 6.1 or later)'],
   ['enableOfflineQueue', '`disableOfflineQueue`, with the opposite value'],
-  ['lazyConnect', 'the node-redis adapter has no equivalent'],
+  ['lazyConnect', 'the node-redis adapter uses no such option'],
 ])('the advice of createClientPool() for `%s`', (name, advice) => {
   expect(() => createClientPool({ ...deployment, [name]: 1 })).toThrow(advice);
 });

@@ -47,6 +47,7 @@ const equivalents: readonly Partial<Record<ClientLibrary, string>>[] = [
 const differences: Readonly<Record<string, string>> = {
   'ioredis enableOfflineQueue': 'with the opposite value',
   'node-redis disableOfflineQueue': 'with the opposite value',
+  'node-redis commandOptions: { timeout }': 'which does not limit a command that has been sent',
   'GLIDE protocol': 'which takes a `ProtocolVersion`',
   'GLIDE requestTimeout': 'but `masterTimeoutMs` limits the wait for a master',
 };
@@ -68,7 +69,8 @@ export function clientHints(
 ): (key: string) => Hint {
   return (key) => {
     const name = nameIn(library, key);
-    if (name === undefined) return `the ${library} adapter has no equivalent, so omit any such option`;
+    if (name === undefined)
+      return `the ${library} adapter uses no such option; check its README and that of ${library} for an alternative`;
     const exception = exceptions?.get(name);
     if (exception !== undefined) return exception;
     const version = minVersions[`${library} ${name}`];

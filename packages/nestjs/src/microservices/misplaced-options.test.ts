@@ -24,6 +24,7 @@ test.each([
   ['readReplicas', 'remove it'],
   ['readFrom', 'remove it'],
   ['durable', 'remove it'],
+  ['keyPrefix', 'remove it'],
   ['lazyConnect', 'remove it'],
 ])('the advice for `%s` names no option that the transport ignores', (name, advice) => {
   expect(() => sentinelTransport({ ...deployment, [name]: 1 })).toThrow(advice);
