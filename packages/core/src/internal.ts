@@ -64,3 +64,4 @@ export { MessageCounter } from './wire/resp/message-counter.ts';
 export { parseLocation } from './options/addresses.ts';
 export { diagnose } from './resolver/diagnose.ts';
 export { remainingPublishDelayMs } from './stream/facts.ts';
+export { warnOfWait } from './stream/wait-warning.ts';

@@ -2,6 +2,9 @@ import { getEventListeners } from 'node:events';
 import { optionsOf, type Client } from './internals.ts';
 import { outsideTransaction } from './reconnect/transactions.ts';
 
+/** Emits an event on the client. An error without a listener is printed. */
+export type Emit = (event: 'error' | 'connect' | 'ready', error?: Error) => void;
+
 /**
  * Whether a client must reconnect when its stream moves. With `autoResubscribe: false`, an application subscribes on
  * `ready` and expects a new connection then. In RESP2, one that is still subscribed would reject the rest of its setup.
@@ -19,7 +22,7 @@ export function needsNewConnection(client: Client): boolean {
  * Emits `connect` and `ready`, on which applications redo their connection setup. They wait for the end of an open
  * transaction, which the setup commands would join.
  */
-export function emitAfterMove(client: Client | undefined, emit: (event: 'connect' | 'ready') => void): void {
+export function emitReady(client: Client | undefined, emit: Emit): void {
   // A client in its handshake is about to emit `ready` itself.
   if (client?.status === 'connect') return;
   const stream = client?.stream;

@@ -30,21 +30,21 @@ export class Attempt {
   wasStable = false;
   /** The error that was passed to {@link fail}. */
   failure: Error | undefined;
-  readonly #resolver: Resolver;
+  readonly resolver: Resolver;
   #stream: FailoverStream | undefined;
   #delay: AbortController | undefined;
   #isConnected = false;
   #readyAt: number | undefined;
 
   constructor(resolver: Resolver) {
-    this.#resolver = resolver;
+    this.resolver = resolver;
   }
 
   /** Connects after `delayMs`, or as soon as there is a master again. */
   async open(delayMs: number, options: AdapterStreamOptions, requiresTls: boolean): Promise<FailoverStream> {
     if (delayMs > 0) await this.#wait(delayMs);
     if (this.end) throw new Error('Connection is closed.');
-    const stream = (this.#stream = createFailoverStream(this.#resolver, options));
+    const stream = (this.#stream = createFailoverStream(this.resolver, options));
     await connected(stream);
     if (requiresTls && !stream.encrypted) {
       stream.destroy();
@@ -92,7 +92,7 @@ export class Attempt {
 
   /** Whether no master was ever found, and waiting for one cannot help. */
   isMisconfigured(reason: Error): boolean {
-    return isSwitchmasterError(reason) && reason.permanent && this.#resolver.topology.master === undefined;
+    return isSwitchmasterError(reason) && reason.permanent && this.resolver.topology.master === undefined;
   }
 
   /** Makes a pending {@link open} reject. */
@@ -106,8 +106,8 @@ export class Attempt {
 
   async #wait(delayMs: number): Promise<void> {
     const delay = (this.#delay = new AbortController());
-    let hadMaster = this.#resolver.topology.verified;
-    const unsubscribe = this.#resolver.on('topology', ({ verified }) => {
+    let hadMaster = this.resolver.topology.verified;
+    const unsubscribe = this.resolver.on('topology', ({ verified }) => {
       if (verified && !hadMaster) delay.abort();
       hadMaster = verified;
     });

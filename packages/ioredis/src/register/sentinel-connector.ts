@@ -1,7 +1,8 @@
 import type { Duplex } from 'node:stream';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
-import { FailoverConnector, type Emit } from '../connector/connector.ts';
+import { FailoverConnector } from '../connector/connector.ts';
 import { onClientCreated } from '../constructor-hook.ts';
+import type { Emit } from '../move-events.ts';
 import type { ClientOptions } from '../options.ts';
 import { patchClient } from '../patch.ts';
 import { optionNames } from '../sentinel-options.ts';
