@@ -157,6 +157,27 @@ describe('watch', () => {
   });
 });
 
+test('with several masters, the text has an event only under its own master', async () => {
+  await using cluster = await startCluster({ names: ['a', 'b'], replicas: 0, sentinels: 1 });
+  const abort = new AbortController();
+  onTestFinished(() => abort.abort());
+  let printed = '';
+  const watching = cli(['watch', '--sentinel', cluster.sentinelHandles[0]?.address ?? ''], {
+    signal: abort.signal,
+    onOutput: (soFar) => (printed = soFar),
+  });
+  // The first round waits for both subscriptions.
+  for (const value of [2, 3])
+    for (const name of ['a', 'b'])
+      await eventually(async () => {
+        await cluster.sentinelCommand(0, 'SENTINEL', 'SET', name, 'parallel-syncs', value);
+        expect(printed).toMatch(new RegExp(` ${name}: .* master ${name} .* parallel-syncs ${value}`));
+      });
+  abort.abort();
+  const lines = (await watching).stdout.split('\n').filter((line) => line.includes('+set'));
+  for (const line of lines) expect(line).toMatch(/ (\w): \S+ \+set master \1 /);
+});
+
 describe('the live view', () => {
   const master = { host: '10.0.0.1', port: 6379 };
   const topology = {

@@ -6,6 +6,7 @@ import { renderMembers } from '../../snapshot/render-members.ts';
 import type { Output } from '../../terminal/output.ts';
 import { quote } from '../../terminal/quote.ts';
 import { wrap } from '../../terminal/wrap.ts';
+import { EventLabels } from './event-labels.ts';
 import type { Failover } from './failover.ts';
 import { clockMs, type WatchEvent } from '../../terminal/event.ts';
 import { render, renderAll, topologyLines } from './render.ts';
@@ -21,11 +22,11 @@ export interface Display {
   close(): void;
 }
 
-export function createDisplay(context: Context, output: Output, hasSeveralMasters: boolean): Display {
+export function createDisplay(context: Context, output: Output, names: readonly string[]): Display {
   if (output.format === 'json') return jsonDisplay(output);
   return output.live
     ? liveDisplay(context.stdout as NodeJS.WriteStream, output)
-    : plainDisplay(output, hasSeveralMasters);
+    : plainDisplay(output, new EventLabels(names));
 }
 
 /** Prints one JSON object per event, plus a `failover` object whenever a failover reaches a new phase. */
@@ -61,14 +62,15 @@ function failoverJson(failover: Failover): object {
 }
 
 /** For files and pipes: one line per event, plus a summary when a failover ends. */
-function plainDisplay(output: Output, hasSeveralMasters: boolean): Display {
+function plainDisplay(output: Output, labels: EventLabels): Display {
   const before = new Map<string, Failover | undefined>();
   const printed = new Map<string, string>();
   return {
     show: (_, { topology: { name }, failover }, event) => {
-      if (isDuplicate(event, name, printed)) return;
+      const kind = labels.classify(event, name);
+      if (kind === 'duplicate' || isDuplicate(event, name, printed)) return;
       const { source, text } = formatEvent(event);
-      const time = `${new Date(event.at).toISOString()}${hasSeveralMasters ? ` ${quote(name, 'terminal')}:` : ''}`;
+      const time = `${new Date(event.at).toISOString()}${kind === 'labeled' ? ` ${quote(name, 'terminal')}:` : ''}`;
       // Most topology changes do not affect the summary line.
       if (event.type !== 'topology' || text !== printed.get(name))
         output.text(`${time} ${source} ${quote(text, 'terminal')}`);
