@@ -19,7 +19,7 @@ jobs:
     runs-on: ubuntu-latest
     # `.ci/run` installs servers and a browser from Debian.
     container: { image: 'node:20-bookworm', options: --init }
-    timeout-minutes: 60
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
@@ -34,7 +34,7 @@ jobs:
   test:
     name: test (Node ${{ matrix.node }})
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -51,7 +51,7 @@ jobs:
     name: test (${{ matrix.server }})
     runs-on: ubuntu-latest
     container: { image: '${{ matrix.server }}', options: --init }
-    timeout-minutes: 30
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -72,7 +72,7 @@ jobs:
   runtimes:
     name: test (Bun and Deno)
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

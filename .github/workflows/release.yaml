@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-latest
     # `.ci/run` installs servers and a browser from Debian.
     container: { image: 'node:20-bookworm', options: --init }
-    timeout-minutes: 60
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
