@@ -87,6 +87,11 @@ it('a snapshot and hello messages on the old master are no loss', async () => {
   };
   await runAndAwaitPoll(['PUBLISH', 'hello', 'message'], ['SAVE']);
   expect(losses).toHaveLength(1);
+  // Before Redis 7.0, INFO has no `rdb_saves`, so only their time in seconds distinguishes two snapshots.
+  if (!((await old.command('INFO', 'persistence')) as string).includes('rdb_saves:')) {
+    const savedAt = Number(await old.command('LASTSAVE'));
+    await until(() => Date.now() / 1000 > savedAt + 1.1);
+  }
   await runAndAwaitPoll(['SET', 'key', 'lost'], ['SAVE']);
   expect(losses).toEqual([losses[0], expect.toSatisfy((bytes: number) => bytes > Number(losses[0]))]);
 });
