@@ -88,6 +88,21 @@ test('`ready` waits for the master if the failover aborts first', async () => {
   await eventually(() => expect(events).toEqual(['error', 'ready']));
 });
 
+test('`ready` follows a reply if the master refuses new connections', async () => {
+  allowWarning(waitingWarning);
+  const setup = await setUp();
+  const { cluster, resolver, master, redis, events } = setup;
+  await redis.config('SET', 'maxclients', 1);
+  await stallFailover(setup);
+  await abortFailover(setup);
+  await cluster.thaw(master);
+  expect(await redis.incr('counter')).toBe(1);
+  await eventually(() => expect(events).toEqual(['error', 'ready']));
+  expect(resolver.topology.verified).toBe(false);
+  expect(await redis.incr('counter')).toBe(2);
+  expect(events).toEqual(['error', 'ready']);
+});
+
 test('`ready` follows `error` once if the failover completes', async () => {
   const setup = await setUp();
   const { cluster, master, replica, redis, events } = setup;

@@ -14,24 +14,39 @@ export function reportOutages(
   emit: Emit,
 ): void {
   /** Set from the first `error` until the outage ends. */
-  let unsubscribe: (() => void) | undefined;
+  let stopWatching: (() => void) | undefined;
   const endOutage = (): void => {
-    unsubscribe?.();
-    unsubscribe = undefined;
+    stopWatching?.();
+    stopWatching = undefined;
   };
-  const checkRecovery = (): void => {
-    if (!unsubscribe || stream.isHeld) return;
-    // A hold can end before the master is back.
-    const { verified, phase } = resolver.topology;
-    if (!verified || phase === 'holding') return;
-    endOutage();
-    emitReady(client, emit);
-  };
+  stream.on('move', endOutage).on('close', endOutage);
   stream.on('unavailable', (reason: Error) => {
     // This subscriber would have to reconnect for its `ready`, and would miss the messages that were held.
     if (client && needsNewConnection(client)) return warnOfWait(resolver);
-    unsubscribe ??= resolver.on('topology', checkRecovery);
+    stopWatching ??= watchRecovery(stream, resolver, () => {
+      endOutage();
+      emitReady(client, emit);
+    });
     emit('error', reason);
   });
-  stream.on('release', checkRecovery).on('move', endOutage).on('close', endOutage);
+}
+
+/**
+ * A hold can end before the master is back, so this also waits for the resolver to verify the master. A reply counts too,
+ * because the master may refuse the resolver's new connection, as at `maxclients`. Returns a function that ends this.
+ */
+function watchRecovery(stream: FailoverStream, resolver: Resolver, onRecovery: () => void): () => void {
+  const checkStream = (): void => {
+    if (!stream.isHeld) onRecovery();
+  };
+  const checkMaster = (): void => {
+    const { verified, phase } = resolver.topology;
+    if (verified && phase !== 'holding') checkStream();
+  };
+  const unsubscribe = resolver.on('topology', checkMaster);
+  stream.on('release', checkMaster).on('data', checkStream);
+  return () => {
+    unsubscribe();
+    stream.off('release', checkMaster).off('data', checkStream);
+  };
 }
