@@ -46,6 +46,7 @@ const ownTimeouts = "for timeouts, use the store's `readTimeoutMs` and `writeTim
 /** The client options that do not apply to a store. */
 const storeHints = new Map([
   ['role', 'remove it, because the store writes to the master'],
+  ['commandTimeout', ownTimeouts],
   ['commandOptions', ownTimeouts],
   ['commandOptions: { timeout }', ownTimeouts],
 ]);

@@ -101,6 +101,7 @@ describe.each<[string, (options: object) => unknown]>([
     [{ role: 'replica' }, 'remove it, because the store writes to the master'],
     [{ commandOptions: { timeout: 1 } }, "use the store's `readTimeoutMs`"],
     [{ client: { sendCommand() {} }, commandTimeout: 1 }, "use the store's `readTimeoutMs`"],
+    [{ commandTimeout: 1 }, "use the store's `readTimeoutMs`"],
     [{ databaseId: 1 }, 'createRedis(resolver, { db })'],
     [{ db: 1, socket: {}, RESP: 3 }, 'createClient(resolver, { database })'],
     [{ client: { sendCommand() {} }, db: 1 }, 'createClient(resolver, { database })'],

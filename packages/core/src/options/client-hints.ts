@@ -70,7 +70,7 @@ export function clientHints(
   return (key) => {
     const name = nameIn(library, key);
     if (name === undefined)
-      return `the ${library} adapter uses no such option; check its README and that of ${library} for an alternative`;
+      return `the ${library} adapter uses no such option; check the documentation for an alternative`;
     const exception = exceptions?.get(name);
     if (exception !== undefined) return exception;
     const version = minVersions[`${library} ${name}`];
