@@ -8,6 +8,7 @@ import {
   createSentinelSet,
   createServers,
   formatAddress,
+  sameAddress,
   type Resolver,
   type ServerOptions,
 } from '../src/index.ts';
@@ -63,7 +64,7 @@ async function start(mode: Setup['mode'], node?: ServerOptions, sharing?: 'set')
   const resolver = (set ? createResolver : fastResolver)({
     ...(set ? { name: 'mymaster', sentinels: set } : options),
     node,
-    mapAddress: (address) => (address.port === fakes.master.port ? port : address),
+    mapAddress: (address) => (sameAddress(address, fakes.master) ? port : address),
   });
   const setup: Setup = {
     ...{ resolver, mode, wire: '' },
