@@ -3,7 +3,7 @@ import type { Resolver } from '@switchmaster/core';
 import { allowWarning, waitingWarning } from '@switchmaster/test-support/warnings';
 import { eventually, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
-import { expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { createRedis, type FollowingOptions } from '../src/index.ts';
 import { controlFailover, resolverOf, startTestCluster, track } from './support.ts';
 
@@ -29,8 +29,9 @@ interface Setup extends Watched {
   readonly replica: ClusterNode;
 }
 
+const timers = { downAfterMs: 60_000, failoverTimeoutMs: 60_000 };
+
 async function setUp(): Promise<Setup> {
-  const timers = { downAfterMs: 60_000, failoverTimeoutMs: 60_000 };
   const cluster = await startTestCluster({ replicas: 1, sentinels: 1, ...timers });
   const resolver = resolverOf(cluster);
   const [replica] = (await cluster.replicas()) as [ClusterNode];
@@ -111,6 +112,46 @@ test('`ready` follows `error` once if the failover completes', async () => {
   await cluster.masterAfter(master);
   expect(await redis.incr('counter')).toBe(1);
   expect(events).toEqual(['error', 'ready']);
+});
+
+describe('with `readReplicas`, a reply from a replica causes no `ready`', () => {
+  /** The master and the candidate hang, and the client reads from the other replica. */
+  async function stallWithReader(): Promise<Setup> {
+    allowWarning(waitingWarning);
+    const cluster = await startTestCluster({ replicas: 2, sentinels: 1, ...timers });
+    const resolver = resolverOf(cluster);
+    const watched = await connect(resolver, { readReplicas: true });
+    const master = await cluster.master();
+    const replicas = await cluster.replicas();
+    await Promise.all(cluster.nodes.map((node) => cluster.freeze(node)));
+    await cluster.sentinelCommand(0, 'SENTINEL', 'FAILOVER', cluster.name);
+    await eventually(() => expect(watched.events).toEqual(['error']));
+    const isCandidate = ({ port }: ClusterNode): boolean => port === resolver.topology.candidate?.port;
+    await cluster.thaw(replicas.find((node) => !isCandidate(node)) as ClusterNode);
+    return { cluster, resolver, master, replica: replicas.find(isCandidate) as ClusterNode, ...watched };
+  }
+
+  test('while the master hangs', async () => {
+    const setup = await stallWithReader();
+    const { cluster, master, redis, events } = setup;
+    await abortFailover(setup);
+    expect(await redis.get('key')).toBeNull();
+    expect(events).toEqual(['error']);
+    await cluster.thaw(master);
+    await eventually(() => expect(events).toEqual(['error', 'ready']));
+  });
+
+  test('after the master has crashed', async () => {
+    const { cluster, master, replica, redis, events } = await stallWithReader();
+    await cluster.kill(master);
+    await eventually(() => expect(redis.stream).toHaveProperty('isHeld', false));
+    expect(await redis.get('key')).toBeNull();
+    expect(events).toEqual(['error']);
+    await cluster.thaw(replica);
+    await eventually(() => expect(redis.options.port).toBe(replica.port));
+    expect(await redis.incr('counter')).toBe(1);
+    expect(events).toEqual(['error', 'ready']);
+  });
 });
 
 test('a hold without an `error` emits no `ready`', async () => {

@@ -78,6 +78,10 @@ class EngineStream extends SocketLike implements FailoverStream {
     return isHeld(this.#driver.engine);
   }
 
+  get hasOnlyReplica(): boolean {
+    return this.#driver.engine.reads?.masterLoss !== undefined;
+  }
+
   get pending(): number {
     this.#enqueue();
     const { requests, sent, answered } = this.#driver.engine;

@@ -34,6 +34,8 @@ type SocketMembers = Pick<
 export interface FailoverStream extends Duplex, SocketMembers {
   /** Whether new commands would wait for a server. */
   readonly isHeld: boolean;
+  /** @internal Whether the stream has lost its master, and only a replica still answers. It will then move or close. */
+  readonly hasOnlyReplica?: boolean;
   /** The current or last server. `undefined` until `connect`. */
   readonly address: StreamAddress | undefined;
   readonly remoteAddress: string | undefined;

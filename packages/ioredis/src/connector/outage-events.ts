@@ -3,16 +3,18 @@
 
 import type { FailoverStream, Resolver } from '@switchmaster/core';
 import { warnOfWait } from '@switchmaster/core/internal';
-import type { Client } from '../internals.ts';
 import { emitReady, needsNewConnection, type Emit } from '../move-events.ts';
+import type { ClientOptions } from '../options.ts';
+import { clientWith } from '../patch.ts';
 
 /** Emits `error` while a held stream has no usable master, and `ready` if it resumes on the same connection. */
 export function reportOutages(
   stream: FailoverStream,
   resolver: Resolver,
-  client: Client | undefined,
+  options: ClientOptions,
   emit: Emit,
 ): void {
+  const client = clientWith(options);
   /** Set from the first `error` until the outage ends. */
   let stopWatching: (() => void) | undefined;
   const endOutage = (): void => {
@@ -23,7 +25,7 @@ export function reportOutages(
   stream.on('unavailable', (reason: Error) => {
     // This subscriber would have to reconnect for its `ready`, and would miss the messages that were held.
     if (client && needsNewConnection(client)) return warnOfWait(resolver);
-    stopWatching ??= watchRecovery(stream, resolver, () => {
+    stopWatching ??= watchRecovery(stream, resolver, options, () => {
       endOutage();
       emitReady(client, emit);
     });
@@ -32,19 +34,26 @@ export function reportOutages(
 }
 
 /**
- * A hold can end before the master is back, so this also waits for the resolver to verify the master. A reply counts too,
- * because the master may refuse the resolver's new connection, as at `maxclients`. Returns a function that ends this.
+ * A hold can end before the master is back, so this also waits for the resolver to verify the master. A reply of the master
+ * counts too, because it may refuse the resolver's new connection, as at `maxclients`. Returns a function that ends this.
  */
-function watchRecovery(stream: FailoverStream, resolver: Resolver, onRecovery: () => void): () => void {
+function watchRecovery(
+  stream: FailoverStream,
+  resolver: Resolver,
+  options: ClientOptions,
+  onRecovery: () => void,
+): () => void {
   const checkStream = (): void => {
-    if (!stream.isHeld) onRecovery();
+    if (!stream.isHeld && !stream.hasOnlyReplica) onRecovery();
   };
   const checkMaster = (): void => {
     const { verified, phase } = resolver.topology;
     if (verified && phase !== 'holding') checkStream();
   };
   const unsubscribe = resolver.on('topology', checkMaster);
-  stream.on('release', checkMaster).on('data', checkStream);
+  stream.on('release', checkMaster);
+  // With `readReplicas`, a reply may come from a replica.
+  if (!options.switchmaster?.readReplicas) stream.on('data', checkStream);
   return () => {
     unsubscribe();
     stream.off('release', checkMaster).off('data', checkStream);
