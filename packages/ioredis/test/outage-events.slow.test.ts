@@ -31,11 +31,12 @@ interface Setup extends Watched {
 
 const timers = { downAfterMs: 60_000, failoverTimeoutMs: 60_000 };
 
-async function setUp(): Promise<Setup> {
+async function setUp(options?: FollowingOptions): Promise<Setup> {
   const cluster = await startTestCluster({ replicas: 1, sentinels: 1, ...timers });
   const resolver = resolverOf(cluster);
   const [replica] = (await cluster.replicas()) as [ClusterNode];
-  return { cluster, resolver, master: await cluster.master(), replica, ...(await connect(resolver)) };
+  const watched = await connect(resolver, options);
+  return { cluster, resolver, master: await cluster.master(), replica, ...watched };
 }
 
 /** Starts a failover while both nodes hang, and waits for the client's `error`. */
@@ -89,20 +90,23 @@ test('`ready` waits for the master if the failover aborts first', async () => {
   await eventually(() => expect(events).toEqual(['error', 'ready']));
 });
 
-test('`ready` follows a reply if the master refuses new connections', async () => {
-  allowWarning(waitingWarning);
-  const setup = await setUp();
-  const { cluster, resolver, master, redis, events } = setup;
-  await redis.config('SET', 'maxclients', 1);
-  await stallFailover(setup);
-  await abortFailover(setup);
-  await cluster.thaw(master);
-  expect(await redis.incr('counter')).toBe(1);
-  await eventually(() => expect(events).toEqual(['error', 'ready']));
-  expect(resolver.topology.verified).toBe(false);
-  expect(await redis.incr('counter')).toBe(2);
-  expect(events).toEqual(['error', 'ready']);
-});
+test.each([{}, { readReplicas: true }])(
+  '`ready` follows a reply if the master refuses new connections, with %o',
+  async (options) => {
+    allowWarning(waitingWarning);
+    const setup = await setUp(options);
+    const { cluster, resolver, master, redis, events } = setup;
+    await redis.config('SET', 'maxclients', 1);
+    await stallFailover(setup);
+    await abortFailover(setup);
+    await cluster.thaw(master);
+    expect(await redis.incr('counter')).toBe(1);
+    await eventually(() => expect(events).toEqual(['error', 'ready']));
+    expect(resolver.topology.verified).toBe(false);
+    expect(await redis.incr('counter')).toBe(2);
+    expect(events).toEqual(['error', 'ready']);
+  },
+);
 
 test('`ready` follows `error` once if the failover completes', async () => {
   const setup = await setUp();

@@ -82,6 +82,11 @@ class EngineStream extends SocketLike implements FailoverStream {
     return this.#driver.engine.reads?.masterLoss !== undefined;
   }
 
+  get masterBytesRead(): number | undefined {
+    const connection = mainConnection(this.#driver.engine);
+    return connection && this.#driver.socketOf(connection)?.bytesRead;
+  }
+
   get pending(): number {
     this.#enqueue();
     const { requests, sent, answered } = this.#driver.engine;

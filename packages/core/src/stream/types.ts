@@ -36,6 +36,8 @@ export interface FailoverStream extends Duplex, SocketMembers {
   readonly isHeld: boolean;
   /** @internal Whether the stream has lost its master, and only a replica still answers. It will then move or close. */
   readonly hasOnlyReplica?: boolean;
+  /** @internal The bytes received on the current connection to the master. `bytesRead` also counts a replica's replies. */
+  readonly masterBytesRead?: number | undefined;
   /** The current or last server. `undefined` until `connect`. */
   readonly address: StreamAddress | undefined;
   readonly remoteAddress: string | undefined;

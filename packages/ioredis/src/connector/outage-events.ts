@@ -50,12 +50,15 @@ function watchRecovery(
     const { verified, phase } = resolver.topology;
     if (verified && phase !== 'holding') checkStream();
   };
+  const { masterBytesRead } = stream;
+  const checkReply = (): void => {
+    // With `readReplicas`, a reply may come from a replica.
+    if (!options.switchmaster?.readReplicas || stream.masterBytesRead !== masterBytesRead) checkStream();
+  };
   const unsubscribe = resolver.on('topology', checkMaster);
-  stream.on('release', checkMaster);
-  // With `readReplicas`, a reply may come from a replica.
-  if (!options.switchmaster?.readReplicas) stream.on('data', checkStream);
+  stream.on('release', checkMaster).on('data', checkReply);
   return () => {
     unsubscribe();
-    stream.off('release', checkMaster).off('data', checkStream);
+    stream.off('release', checkMaster).off('data', checkReply);
   };
 }
