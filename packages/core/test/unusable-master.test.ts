@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, startFakeSentinel } from '@switchmaster/testing';
-import { connect } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createFailoverStream } from '../src/index.ts';
 import { addressOnly, assertNoLeaks, fastResolver, startFakes } from './support.ts';
@@ -11,12 +10,12 @@ assertNoLeaks();
 it.each([undefined, 'secret'])(
   'a full master is reported with its reply (password: %s)',
   async (password) => {
-    await using cluster = await startCluster({ replicas: 0, sentinels: 1, nodeConfig: { maxclients: '10' } });
-    const master = addressOnly(await cluster.master());
-    await using sentinel = await startFakeSentinel({ master });
-    const idle = Array.from({ length: 12 }, () => connect(master).on('error', () => {}));
-    onTestFinished(() => idle.forEach((socket) => socket.destroy()));
-    await Promise.any(idle.map((socket) => once(socket, 'data')));
+    await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+    const master = await cluster.master();
+    await using sentinel = await startFakeSentinel({ master: addressOnly(master) });
+    // This connection keeps the master full, even if others close.
+    using occupant = await master.client();
+    await occupant.command('CONFIG', 'SET', 'maxclients', 1);
     await using resolver = fastResolver({ sentinels: [addressOnly(sentinel)], node: { password } });
     await eventually(() =>
       expect(resolver.diagnose()?.message).toMatch(
