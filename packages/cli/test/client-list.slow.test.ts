@@ -1,3 +1,4 @@
+import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import { type Cluster, eventually, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { assertNoLeaks, longTimeoutFlag } from './doctor-support.ts';
@@ -13,6 +14,8 @@ beforeAll(async () => {
     sentinels: 1,
     downAfterMs: 60_000,
   });
+  // On a busy machine, a reply of 64 MiB can stall the sentinel for 2 s. A switchover would then report only TILT mode.
+  if (isRedis7OrLater) await cluster.sentinelCommand(0, 'SENTINEL', 'DEBUG', 'TILT-TRIGGER', 60_000);
 });
 afterAll(() => cluster.stop());
 
