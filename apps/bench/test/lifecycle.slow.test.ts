@@ -1,4 +1,5 @@
 // A process can start, freeze and stop at any time. Each adapter and the store must then do what its plain library does.
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { Program } from '@switchmaster/test-support/program';
@@ -44,6 +45,19 @@ class App {
     for (const library of libraries) await this.printed(`${key} ${library}: `);
   }
 
+  /** Stops the idle process. Until the signal takes effect, the process can still notice that a connection closes. */
+  async freeze(): Promise<void> {
+    await this.#reachedState('sleeping');
+    this.program.child.kill('SIGSTOP');
+    await this.#reachedState('stopped');
+  }
+
+  async #reachedState(state: 'sleeping' | 'stopped'): Promise<void> {
+    if (process.platform !== 'linux') return;
+    const status = `/proc/${this.program.child.pid}/status`;
+    await eventually(() => readFileSync(status, 'utf8').includes(`(${state})`), { intervalMs: 1 });
+  }
+
   /** The libraries whose write was not acknowledged, or has not run exactly once on the master. */
   async failures(key: string, cluster: Cluster): Promise<Record<string, string>> {
     const { stdout } = this.program;
@@ -84,7 +98,7 @@ function afterFreeze(fault: (cluster: Cluster) => unknown): Row['act'] {
     for (const app of apps) {
       if (key === 'timer') app.write(key);
       if (key === 'timer') await app.printed('waiting');
-      app.program.child.kill('SIGSTOP');
+      await app.freeze();
     }
     await Promise.all([sleep(freezeMs), fault(cluster)]);
     for (const app of apps) {
