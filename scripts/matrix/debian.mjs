@@ -15,18 +15,30 @@ const PACKAGES = {
   'valkey-9.1': { release: 'sid', name: 'valkey-server' },
 };
 
+const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
+
 export const debianServers = Object.keys(PACKAGES);
 
 /** Returns the path of a server, downloading it if necessary. */
 export function debianServer(which) {
   const wanted = PACKAGES[which];
   const folder = join(CACHE, which);
-  const program = join(folder, 'server');
+  // A cached program named `server` was downloaded without a signature check, so it is replaced.
+  const program = join(folder, 'verified-server');
   if (existsSync(program)) return program;
   const root = join(folder, 'root');
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(root, { recursive: true });
-  for (const file of download(wanted, folder)) {
+  let files;
+  try {
+    files = download(wanted, folder);
+  } catch (cause) {
+    rmSync(folder, { recursive: true, force: true });
+    const fix =
+      'If apt rejects the signature, update the package debian-archive-keyring. Or install micromamba (https://mamba.readthedocs.io), which provides redis-8 and valkey-9.';
+    throw new Error(`${which} could not be downloaded and verified. ${fix}\n${cause.message}`, { cause });
+  }
+  for (const file of files) {
     run('dpkg', ['-x', join(folder, file), root]);
     rmSync(join(folder, file));
   }
@@ -41,9 +53,11 @@ export function debianServer(which) {
 function download({ release, libraries, name }, folder) {
   const apt = privateLists(join(folder, 'apt'));
   const sources = join(folder, 'apt', 'sources.list');
-  // The packages are only unpacked, so the machine needs no signing key of the newer release.
   const releases = [release, libraries].filter(Boolean);
-  writeFileSync(sources, releases.map((one) => `deb [trusted=yes] ${mirror()} ${one} main\n`).join(''));
+  writeFileSync(
+    sources,
+    releases.map((one) => `deb [signed-by=${KEYRING}] ${mirror()} ${one} main\n`).join(''),
+  );
   const empty = join(folder, 'apt', 'status');
   writeFileSync(empty, '');
   const own = [
@@ -53,6 +67,9 @@ function download({ release, libraries, name }, folder) {
     'Dir::Etc::sourceparts=-',
     '-o',
     `Dir::State::status=${empty}`,
+    // The downloaded programs are run, so they need a signature even if this machine's apt does not require one.
+    '-o',
+    'Acquire::AllowInsecureRepositories=false',
   ];
   run('apt-get', [...apt, ...own, '-qq', 'update']);
   const target = ['-t', release, '--no-install-recommends'];
