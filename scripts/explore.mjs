@@ -25,7 +25,7 @@ const options = {
 };
 const { values } = parseArgs({ args, options, strict: false });
 const { server, plant } = values;
-const env = server ? { REDIS_SERVER: server.includes('/') ? server : findServer(server) } : {};
+const env = server ? { REDIS_SERVER: findServer(server, { acceptsPath: true }) } : {};
 
 const folder = mkdtempSync(join(tmpdir(), 'switchmaster-explorer-'));
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));

@@ -91,7 +91,7 @@ function runCell({ node, server, runtime, level, files }) {
   const report = join(work, 'report.json');
   try {
     const nodePath = findNode(node);
-    const serverPath = server.includes('/') ? server : findServer(server);
+    const serverPath = findServer(server, { acceptsPath: true });
     const runtimePath = runtime && (runtime.includes('/') ? runtime : findRuntime(runtime));
     const reporters = ['--reporter=dot', '--reporter=json', `--outputFile.json=${report}`];
     const { status } = spawnSync(

@@ -14,6 +14,11 @@ const sources = [
     needs: 'micromamba on PATH (https://mamba.readthedocs.io)',
   },
 ];
+/** The names that stand for any minor version, each with its versions in order of preference. */
+const anyMinor = new Map([
+  ['redis-8', ['redis-8.8', 'redis-8.0']],
+  ['valkey-9', ['valkey-9.0', 'valkey-9.1']],
+]);
 
 export const servers = sources.flatMap(({ names }) => names).toSorted();
 
@@ -26,15 +31,28 @@ export function availableServers() {
   });
 }
 
-/** Returns the path of a server, downloading it if necessary. */
-export function findServer(name) {
-  if (name === 'redis-8') return findServer(hasConda() ? 'redis-8.8' : 'redis-8.0');
-  if (name === 'valkey-9') return findServer(hasConda() ? 'valkey-9.0' : 'valkey-9.1');
-  const source = sources.find(({ names }) => names.includes(name));
-  if (!source) throw new Error(`Unknown server ${name}. Use one of ${servers.join(', ')}, or a path.`);
-  if (!source.has())
-    throw new Error(`${name} needs ${source.needs}. Alternatively, pass the path of a server.`);
-  return source.get(name);
+/** Returns the path of a server, downloading it if necessary. With `acceptsPath`, `name` may be a path already. */
+export function findServer(name, { acceptsPath = false } = {}) {
+  if (acceptsPath && name.includes('/')) return name;
+  const { source, version } = chooseServer(name, { acceptsPath });
+  return source.get(version);
+}
+
+/** Returns the source and the version to use for a name, or throws if this machine has none. Downloads nothing. */
+export function chooseServer(name, { acceptsPath = false } = {}) {
+  const versions = anyMinor.get(name) ?? [name];
+  const choices = versions.flatMap((version) =>
+    sources.filter(({ names }) => names.includes(version)).map((source) => ({ source, version })),
+  );
+  const orPath = acceptsPath ? ' Alternatively, pass the path of a server.' : '';
+  if (choices.length === 0)
+    throw new Error(`Unknown server ${name}. Use one of ${servers.join(', ')}.${orPath}`);
+  const choice = choices.find(({ source }) => source.has());
+  if (choice) return choice;
+  const needed = choices.map(({ source }) => source.needs).join(', or ');
+  const other = sources.find((one) => choices.every(({ source }) => source !== one));
+  const orOther = other ? ` With ${other.needs}, you can use ${other.names.join(', ')}.` : '';
+  throw new Error(`${name} needs ${needed}.${orOther}${orPath}`);
 }
 
 function condaServer(name) {
