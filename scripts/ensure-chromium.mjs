@@ -10,14 +10,28 @@ import { isExecutable, onPath } from './on-path.mjs';
 
 const BROWSERS = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
 const MANUAL = 'put chromium on PATH, or its path in CHROMIUM_PATH, and run this again';
+const NOT_FOUND = `Chromium was not found and cannot be installed automatically: ${MANUAL}`;
+const isRoot = process.getuid?.() === 0;
 
 const log = (line) => process.stderr.write(`ensure-chromium: ${line}\n`);
 
 /** Returns the path of the browser, installing it first if necessary. */
 export function ensureChromium() {
+  checkChromium();
   const path = findChromium()?.path ?? installWithApt();
   if (path) return path;
-  throw new Error(`Chromium was not found and cannot be installed automatically: ${MANUAL}`);
+  throw new Error(NOT_FOUND);
+}
+
+/** Throws unless the browser is present or can be installed. Installs nothing. */
+export function checkChromium() {
+  if (findChromium()) return;
+  if (process.platform !== 'linux' || !onPath('apt-get')) throw new Error(NOT_FOUND);
+  if (!isRoot && !(onPath('sudo') && run('sudo', '-n', 'true'))) {
+    throw new Error(
+      `Chromium is missing, and only root may install it (apt-get install chromium): ${MANUAL}`,
+    );
+  }
 }
 
 function findChromium() {
@@ -32,15 +46,7 @@ function findChromium() {
 
 /** Installs the package on Debian and its derivatives. Needs root or passwordless sudo. */
 function installWithApt() {
-  if (process.platform !== 'linux' || !onPath('apt-get')) return undefined;
-  const isRoot = process.getuid?.() === 0;
   const sudo = isRoot ? [] : ['sudo', '-n'];
-  if (!isRoot && !(onPath('sudo') && run('sudo', '-n', 'true'))) {
-    throw new Error(
-      `Chromium is missing, and only root may install it (apt-get install chromium): ${MANUAL}`,
-    );
-  }
-
   log('installing the package chromium with apt-get');
   const apt = [...sudo, 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', '-qq'];
   const done = run(...apt, 'update') && run(...apt, '-y', '--no-install-recommends', 'install', 'chromium');

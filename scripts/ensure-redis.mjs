@@ -33,8 +33,17 @@ const log = (line) => process.stderr.write(`ensure-redis: ${line}\n`);
 export async function ensureRedis() {
   const found = findRedis();
   if (found) return found.path;
-  if (process.platform === 'linux' && onPath('apt-get')) return installWithApt() ?? unpackWithApt();
-  if (process.platform === 'darwin' && onPath('brew')) return installWithBrew();
+  return chooseInstaller()();
+}
+
+/** Throws unless a server is present or can be installed. Installs nothing. */
+export function checkRedis() {
+  if (!findRedis()) chooseInstaller();
+}
+
+function chooseInstaller() {
+  if (process.platform === 'linux' && onPath('apt-get')) return () => installWithApt() ?? unpackWithApt();
+  if (process.platform === 'darwin' && onPath('brew')) return installWithBrew;
   throw new Error(`redis-server was not found and cannot be installed automatically: ${MANUAL}`);
 }
 
