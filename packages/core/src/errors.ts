@@ -94,9 +94,12 @@ export function asSwitchmasterError(error: unknown, code: SwitchmasterErrorCode)
  */
 export function renameOptionsInError(error: Error, optionNames: Readonly<Record<string, string>>): Error {
   if (!isSwitchmasterError(error)) return error;
-  const message = error.message.replace(/(?<=`)[\w.]+/g, (option) =>
-    Object.hasOwn(optionNames, option) ? `${optionNames[option]}` : option,
-  );
+  const message = error.message
+    .replace(/(?<=`)[\w.]+/g, (option) =>
+      Object.hasOwn(optionNames, option) ? `${optionNames[option]}` : option,
+    )
+    // The advice for a missing password offers the client's options or the resolver's, which may now have the same names.
+    .replace(/(`\w+` and `\w+`) of the client, or \1/g, '$1 of the client');
   if (message === error.message) return error;
   const { code, cause, permanent } = error;
   return new SwitchmasterError(code, message, { permanent, ...(cause !== undefined && { cause }) });

@@ -88,3 +88,18 @@ test("an error names ioredis' own options", async () => {
   expect((await emitted).message).toMatch(/\(containers, NAT\), set `natMap`/);
   redis.disconnect();
 });
+
+test.each([
+  ['sentinel', '`sentinelUsername` and `sentinelPassword`'],
+  ['node', '`username` and `password`'],
+])('the error for a missing %s password names the options once', async (server, names) => {
+  await using master = await startFakeNode({ password: 'secret' });
+  await using sentinel = await startFakeSentinel({
+    master,
+    ...(server === 'sentinel' && { password: 'secret' }),
+  });
+  const redis = new Redis({ name: 'mymaster', sentinels: [sentinel], Connector: SentinelConnector as never });
+  const error = await new Promise<Error>((resolve) => void redis.on('error', resolve));
+  redis.disconnect();
+  expect(error.message).toContain(`NOAUTH. Check ${names} of the client: no password is set.`);
+});
