@@ -1,84 +1,76 @@
 import type { Socket } from 'node:net';
 import { TLSSocket, type PeerCertificate } from 'node:tls';
 import { addressKey } from '../address.ts';
-import { deadline, nextTick, now } from '../clock.ts';
+import { deadline } from '../clock.ts';
 import { SwitchmasterError, toSentence, type SwitchmasterErrorCode } from '../errors.ts';
 import type { Query, Restriction } from '../auth/permissions.ts';
 import { currentCredentials, DynamicCredentials, type StaticCredentials } from '../auth/credentials.ts';
 import { dial, describeEndpoint, describeTlsError, hasReplied, reset, type Endpoint } from './dial.ts';
 import { connectWithFallback } from './plain-text-fallback.ts';
-import { RateLimiter } from './rate-limiter.ts';
+import { RespSocket } from './resp-socket.ts';
 import { commandName, isAuthError, isUnsupportedOrDenied, isNoPasswordSet, type Command } from './command.ts';
 import { handshakeError, restriction, warnPasswordUnused } from './handshake-errors.ts';
 import { redactDecoderError, redactServerText } from './redact.ts';
 import { isSentinelUser, recordSentinelUser } from '../auth/sentinel-users.ts';
-import { Decoder, type Sink } from './resp/decoder.ts';
-import { encodePipeline } from './resp/encoder.ts';
-import { ReplyError, type Push, type Reply } from './resp/reply.ts';
-
-interface PendingReply {
-  readonly expected: number;
-  /** For `SUBSCRIBE`, which gets one confirmation per channel but only one reply if it fails. */
-  readonly endsOnError: boolean;
-  readonly replies: Reply[];
-  readonly cancelDeadline: () => void;
-  resolve(replies: Reply[]): void;
-  reject(error: Error): void;
-}
-
-/** Far above any real deployment. A flood of push messages would starve the event loop. */
-const maxPushesPerSecond = 5000;
+import { ReplyError, type Reply } from './resp/reply.ts';
 
 /** Shared, because capturing a stack trace would add to the cost of every client's connection. */
 const detached = new SwitchmasterError('CLOSED', 'The socket was detached from this connection.');
 
 /** A minimal RESP client on one socket. Every command has a timeout. */
 export class Connection {
-  /** When data was last received. */
-  lastByteAt: number = now();
   /** The remote IP address and port. A closed socket no longer has them. */
   readonly peer: string | undefined;
   readonly #endpoint: Endpoint;
   readonly #credentials: StaticCredentials;
   readonly #socket: Socket;
-  readonly #decoder: Decoder;
+  readonly #resp: RespSocket;
   readonly #signal: AbortSignal;
-  readonly #pending: PendingReply[] = [];
-  readonly #pushes: RateLimiter = new RateLimiter(maxPushesPerSecond);
   /** The `AUTH` that {@link startAuthentication} has sent, until it succeeds. */
   #authentication: Promise<void> | undefined;
-  #hasReceivedData = false;
-  #replyCount = 0;
-  /** The first reply, if it is an error and no other has followed. A full server sends one before it disconnects. */
-  #refusal: ReplyError | undefined;
   #closedBy: Error | undefined;
   #onClose: (error: Error) => void = () => {};
-  #onPush: ((push: Push) => void) | undefined;
+  #onMessage: ((channel: string, payload: string) => void) | undefined;
 
   /** Gets the current credentials and connects, without authenticating. `signal` closes the connection at any time. */
   static async open(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
     const credentials = await currentCredentials(endpoint.credentials, endpoint.credentialsTimeoutMs, signal);
     const connect = async (target: Endpoint): Promise<Connection> =>
-      new Connection(target, credentials, await dial(target, signal), signal);
+      new Connection(
+        target,
+        credentials,
+        new RespSocket(await dial(target, signal), target.replyLimits),
+        signal,
+      );
     return await connectWithFallback(endpoint, connect);
   }
 
   private constructor(
     endpoint: Endpoint,
     credentials: StaticCredentials,
-    socket: Socket,
+    resp: RespSocket,
     signal: AbortSignal,
   ) {
+    const { socket } = resp;
     this.#endpoint = endpoint;
     this.#credentials = credentials;
     this.#socket = socket;
     this.peer = socket.remoteAddress && `${socket.remoteAddress} ${socket.remotePort}`;
-    const sink: Sink = { reply: (reply) => this.#handleReply(reply), push: (push) => this.#handlePush(push) };
-    this.#decoder = new Decoder(sink, endpoint.replyLimits);
+    this.#resp = resp;
+    resp.listener = {
+      replied: () => endpoint.replied.add(addressKey(endpoint.address)),
+      message: (channel, payload) => this.#onMessage?.(channel, payload),
+      invalid: (cause) => this.destroy(this.#invalidReplyError(cause)),
+      lost: (cause) => this.#finish(this.#connectionLostError(cause)),
+    };
     this.#signal = signal;
     signal.addEventListener('abort', this.#onAbort);
     if (signal.aborted) this.destroy();
-    socket.on('data', this.#onData).on('close', this.#onSocketClose).on('error', this.#onSocketError);
+  }
+
+  /** When data was last received. */
+  get lastByteAt(): number {
+    return this.#resp.lastByteAt;
   }
 
   get hasPassword(): boolean {
@@ -113,12 +105,7 @@ export class Connection {
     onMessage: (channel: string, payload: string) => void,
   ): Promise<ReplyError | undefined> {
     const command = ['SUBSCRIBE', ...channels];
-    this.#onPush = ({ kind, items: [channel, payload] }) => {
-      if (kind === 'subscribe') this.#handleReply('OK');
-      if (kind === 'message' && typeof channel === 'string' && typeof payload === 'string') {
-        onMessage(channel, payload);
-      }
-    };
+    this.#onMessage = onMessage;
     const replies = await this.#send([command], channels.length, true);
     return replies.find((reply) => reply instanceof ReplyError);
   }
@@ -216,19 +203,15 @@ export class Connection {
     if (this.#closedBy) listener(this.#closedBy);
   }
 
-  /** A socket emits `close` only some time after it has ended. */
   get isClosed(): boolean {
-    return this.#closedBy !== undefined || this.#socket.destroyed || this.#socket.readableEnded;
+    return this.#closedBy !== undefined || this.#resp.isClosed;
   }
 
   /** Removes this object's listeners from the socket and passes ownership to the caller. */
   detach(): Socket {
-    const socket = this.#socket;
     this.#signal.removeEventListener('abort', this.#onAbort);
-    socket.off('data', this.#onData).off('close', this.#onSocketClose).off('error', this.#onSocketError);
-    socket.ref();
     this.#closedBy = detached;
-    return socket;
+    return this.#resp.detach().ref();
   }
 
   /** Like {@link destroy}, but first sends the commands of this tick. It does not wait for their replies. */
@@ -242,7 +225,7 @@ export class Connection {
       'close',
       deadline(this.#endpoint.commandTimeoutMs, () => socket.destroy()),
     );
-    socket.off('data', this.#onData).resume().end();
+    this.#resp.detach().resume().end();
   }
 
   destroy(error?: Error): void {
@@ -263,45 +246,40 @@ export class Connection {
         if (this.#endpoint.resetsOnTimeout) reset(this.#socket);
         this.destroy(this.#error('TIMED_OUT', `did not reply to ${names} within ${commandTimeoutMs} ms`));
       });
-      this.#pending.push({ expected, endsOnError, replies: [], cancelDeadline, resolve, reject });
-      if (!this.#hasReceivedData || this.#endpoint.resetsOnTimeout) {
+      this.#resp.send({
+        ...{ commands, expected, endsOnError },
         // If the server has closed the connection, a second write would fail and discard the unread reply that says why.
         // After a reset, a server that was stalled runs only the first TLS record, which must hold a whole transaction.
-        this.#socket.cork();
-        nextTick(() => this.#socket.uncork());
-      }
-      this.#socket.write(encodePipeline(commands));
+        isCorked: !this.#resp.hasReceivedData || this.#endpoint.resetsOnTimeout === true,
+        resolve: (replies) => {
+          cancelDeadline();
+          resolve(replies);
+        },
+        reject: (error) => {
+          cancelDeadline();
+          reject(error);
+        },
+      });
     });
   }
 
-  readonly #onData = (chunk: Buffer): void => {
-    this.lastByteAt = now();
-    try {
-      this.#decoder.write(chunk);
-      if (!this.#hasReceivedData) this.#endpoint.replied.add(addressKey(this.#endpoint.address));
-      this.#hasReceivedData = true;
-    } catch (cause) {
-      const { message } = cause as Error;
-      const redacted = redactDecoderError(message, this.#credentials);
-      const options = redacted === message ? { cause } : undefined;
-      this.destroy(this.#error('PROTOCOL_ERROR', `sent invalid RESP: ${redacted}`, options));
-    }
-  };
-
   readonly #onAbort = (): void => this.destroy();
-  readonly #onSocketError = (cause: Error): void =>
-    this.#finish(this.#connectionLostError(cause.message, cause));
-  readonly #onSocketClose = (): void =>
-    this.#finish(this.#connectionLostError('the server closed the connection'));
 
-  #connectionLostError(reason: string, cause?: Error): SwitchmasterError {
+  #invalidReplyError(cause: Error): SwitchmasterError {
+    const redacted = redactDecoderError(cause.message, this.#credentials);
+    const options = redacted === cause.message ? { cause } : undefined;
+    return this.#error('PROTOCOL_ERROR', `sent invalid RESP: ${redacted}`, options);
+  }
+
+  #connectionLostError(cause: Error | undefined): SwitchmasterError {
     const { kind, tls } = this.#endpoint;
     const tlsProblem = cause && describeTlsError(this.#endpoint, cause);
     if (tlsProblem) return this.#error('PROTOCOL_ERROR', tlsProblem, { cause });
     const hint = !tls && !hasReplied(this.#endpoint) ? `. If it expects TLS, set \`${kind}.tls\`` : '';
     const code = kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
-    const refusal = this.#refusal && new ReplyError(this.redact(this.#refusal));
+    const refusal = this.#resp.refusal && new ReplyError(this.redact(this.#resp.refusal));
     if (refusal) return this.#error(code, `rejected the connection: ${refusal.message}`, { cause: refusal });
+    const reason = cause?.message ?? 'the server closed the connection';
     return this.#error(code, `disconnected: ${reason}${hint}`, { cause });
   }
 
@@ -309,38 +287,11 @@ export class Connection {
     return new SwitchmasterError(code, toSentence(`${describeEndpoint(this.#endpoint)} ${problem}`), options);
   }
 
-  #handlePush(push: Push): void {
-    if (!this.#pushes.take(now()))
-      throw new Error(`more than ${maxPushesPerSecond} push messages arrived within a second`);
-    this.#onPush?.(push);
-  }
-
-  #handleReply(reply: Reply): void {
-    if (this.#onPush && isMessage(reply)) return this.#handlePush({ kind: reply[0], items: reply.slice(1) });
-    this.#refusal = this.#replyCount++ === 0 && reply instanceof ReplyError ? reply : undefined;
-    const first = this.#pending[0];
-    if (first === undefined) throw new Error('a reply arrived with no command pending');
-    first.replies.push(reply);
-    const ended = first.endsOnError && reply instanceof ReplyError;
-    if (first.replies.length < first.expected && !ended) return;
-    this.#pending.shift();
-    first.cancelDeadline();
-    first.resolve(first.replies);
-  }
-
   #finish(error: Error): void {
     if (this.#closedBy) return;
     this.#closedBy = error;
     this.#signal.removeEventListener('abort', this.#onAbort);
-    for (const pending of this.#pending.splice(0)) {
-      pending.cancelDeadline();
-      pending.reject(error);
-    }
+    this.#resp.rejectAll(error);
     this.#onClose(error);
   }
-}
-
-/** With RESP2, pub/sub messages and confirmations arrive as ordinary array replies. */
-function isMessage(reply: Reply): reply is ['message' | 'subscribe', ...Reply[]] {
-  return Array.isArray(reply) && (reply[0] === 'message' || reply[0] === 'subscribe');
 }

@@ -1,0 +1,125 @@
+import type { Socket } from 'node:net';
+import { nextTick, now } from '../clock.ts';
+import type { Command } from './command.ts';
+import { RateLimiter } from './rate-limiter.ts';
+import { Decoder, type Limits, type Sink } from './resp/decoder.ts';
+import { encodePipeline } from './resp/encoder.ts';
+import { ReplyError, type Push, type Reply } from './resp/reply.ts';
+
+/** Commands that are sent in one write. */
+export interface Request {
+  readonly commands: readonly Command[];
+  readonly expected: number;
+  /** For `SUBSCRIBE`, which gets one confirmation per channel but only one reply if it fails. */
+  readonly endsOnError: boolean;
+  /** Whether to write it together with the other requests of this tick. */
+  readonly isCorked: boolean;
+  resolve(replies: Reply[]): void;
+  reject(error: Error): void;
+}
+
+/** Receives the events of a {@link RespSocket}. */
+export interface RespListener {
+  /** The first valid data has arrived. */
+  replied(): void;
+  message(channel: string, payload: string): void;
+  invalid(cause: Error): void;
+  lost(cause: Error | undefined): void;
+}
+
+interface SentRequest {
+  readonly request: Request;
+  readonly replies: Reply[];
+}
+
+/** Far above any real deployment. A flood of push messages would starve the event loop. */
+const maxPushesPerSecond = 5000;
+
+/** Matches the replies on one socket with their requests. */
+export class RespSocket {
+  readonly socket: Socket;
+  listener: RespListener | undefined;
+  lastByteAt: number = now();
+  hasReceivedData = false;
+  /** The first reply, if it is an error and no other has followed. A full server sends one before it disconnects. */
+  refusal: ReplyError | undefined;
+  readonly #decoder: Decoder;
+  readonly #sent: SentRequest[] = [];
+  readonly #pushes: RateLimiter = new RateLimiter(maxPushesPerSecond);
+  #replyCount = 0;
+  #expectsMessages = false;
+
+  constructor(socket: Socket, limits: Partial<Limits> | undefined) {
+    this.socket = socket;
+    const sink: Sink = { reply: (reply) => this.#handleReply(reply), push: (push) => this.#handlePush(push) };
+    this.#decoder = new Decoder(sink, limits);
+    socket.on('data', this.#onData).on('close', this.#onClose).on('error', this.#onError);
+  }
+
+  /** A socket emits `close` only some time after it has ended. */
+  get isClosed(): boolean {
+    return this.socket.destroyed || this.socket.readableEnded;
+  }
+
+  send(request: Request): void {
+    this.#sent.push({ request, replies: [] });
+    this.#expectsMessages ||= request.endsOnError;
+    if (request.isCorked) {
+      this.socket.cork();
+      nextTick(() => this.socket.uncork());
+    }
+    this.socket.write(encodePipeline(request.commands));
+  }
+
+  rejectAll(error: Error): void {
+    for (const { request } of this.#sent.splice(0)) request.reject(error);
+  }
+
+  /** Removes this object's listeners from the socket. */
+  detach(): Socket {
+    return this.socket.off('data', this.#onData).off('close', this.#onClose).off('error', this.#onError);
+  }
+
+  readonly #onData = (chunk: Buffer): void => {
+    this.lastByteAt = now();
+    try {
+      this.#decoder.write(chunk);
+      if (!this.hasReceivedData) this.listener?.replied();
+      this.hasReceivedData = true;
+    } catch (cause) {
+      this.listener?.invalid(cause as Error);
+      this.socket.destroy();
+    }
+  };
+
+  readonly #onError = (cause: Error): void => this.listener?.lost(cause);
+  readonly #onClose = (): void => this.listener?.lost(undefined);
+
+  #handlePush({ kind, items: [channel, payload] }: Push): void {
+    if (!this.#pushes.take(now()))
+      throw new Error(`more than ${maxPushesPerSecond} push messages arrived within a second`);
+    if (!this.#expectsMessages) return;
+    if (kind === 'subscribe') this.#handleReply('OK');
+    if (kind === 'message' && typeof channel === 'string' && typeof payload === 'string')
+      this.listener?.message(channel, payload);
+  }
+
+  #handleReply(reply: Reply): void {
+    if (this.#expectsMessages && isMessage(reply))
+      return this.#handlePush({ kind: reply[0], items: reply.slice(1) });
+    this.refusal = this.#replyCount++ === 0 && reply instanceof ReplyError ? reply : undefined;
+    const first = this.#sent[0];
+    if (first === undefined) throw new Error('a reply arrived with no command pending');
+    const { request, replies } = first;
+    replies.push(reply);
+    const ended = request.endsOnError && reply instanceof ReplyError;
+    if (replies.length < request.expected && !ended) return;
+    this.#sent.shift();
+    request.resolve(replies);
+  }
+}
+
+/** With RESP2, pub/sub messages and confirmations arrive as ordinary array replies. */
+function isMessage(reply: Reply): reply is ['message' | 'subscribe', ...Reply[]] {
+  return Array.isArray(reply) && (reply[0] === 'message' || reply[0] === 'subscribe');
+}
