@@ -69,6 +69,12 @@ export class GiveUpError extends Error {
   override readonly name: string = 'PointlessError';
 }
 
+/** Whether `signal` has aborted because its caller has waited long enough, and may try again. */
+export function hasStoppedWaiting(signal: AbortSignal): boolean {
+  const name = (signal.reason as Error | undefined)?.name;
+  return name === 'TimeoutError' || name === 'PointlessError';
+}
+
 function abortError(signal: AbortSignal | undefined, diagnose: () => SwitchmasterError): Error {
   const reason = signal?.reason as Error | undefined;
   // Compared by name because it may come from another copy of this package. For the same reason the name cannot change.

@@ -2,6 +2,8 @@ import { sameAddress, type NodeAddress } from '../address.ts';
 import { isSwitchmasterError } from '../errors.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
 import type { Observation, Topology, Unreachable } from '../topology/state/topology.ts';
+import { createCloseController } from '../waiters.ts';
+import { SlowConnections } from '../wire/slow/slow-connections.ts';
 import type { GuardContext } from './types.ts';
 import { permissionProbes } from './queries.ts';
 import { DownAfterOverride } from './down-after-override.ts';
@@ -14,19 +16,24 @@ export class Guard {
   readonly #downAfterOverride: DownAfterOverride;
   #outageMonitor: OutageMonitor | undefined;
   #writeMonitor: WriteMonitor | undefined;
-  #isClosed = false;
+  readonly #closing = createCloseController();
+  readonly #slowConnections = new SlowConnections(this.#closing.signal);
   /** The last process at the master's address that the guard has accepted. */
   #checked: { readonly master: NodeAddress; readonly runId: string | undefined } | undefined;
 
   constructor(context: GuardContext) {
-    this.#context = context;
+    const slowConnections = this.#slowConnections;
+    this.#context = {
+      ...context,
+      endpoint: (address) => ({ ...context.endpoint(address), slowConnections }),
+    };
     this.#downAfterOverride = new DownAfterOverride(context);
   }
 
   /** Called after each topology update. The guard only acts on a master whose role had been verified. */
   observe({ master, masterInstance }: Topology, observation: Observation): void {
     // A listener may have closed the resolver during this update.
-    if (this.#isClosed) return;
+    if (this.#closing.signal.aborted) return;
     if (observation.type === 'sentinel' && observation.view.state === 'connected') {
       this.#checkPermissions(observation.sentinel);
       if (!this.#outageMonitor) this.#restore([observation.sentinel]);
@@ -40,6 +47,7 @@ export class Guard {
     if (!master) return;
     // The master can restart before it is polled again, so the process at the discovery or the move counts.
     if (!this.#checked || !sameAddress(this.#checked.master, master)) {
+      if (this.#checked) this.#slowConnections.discard(this.#checked.master);
       this.#checked = { master, runId: masterInstance?.runId };
       this.#writeMonitor?.close();
       this.#writeMonitor = undefined;
@@ -76,7 +84,7 @@ export class Guard {
   }
 
   close(): void {
-    this.#isClosed = true;
+    this.#closing.abort();
     this.#end();
     this.#writeMonitor?.close();
     this.#downAfterOverride.close();

@@ -1,6 +1,6 @@
 import { addressKey, formatAddress, type NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
-import { createCloseController } from '../waiters.ts';
+import { createCloseController, GiveUpError } from '../waiters.ts';
 import { isSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { GuardEvent } from '../topology/reporting/guard-event.ts';
 import { openNode } from '../nodes/node.ts';
@@ -70,7 +70,8 @@ export class OutageMonitor {
 
   close(reason?: GuardEvent['reason']): void {
     if (this.isClosed) return;
-    this.#closing.abort();
+    // While the master stays slow, the next outage continues on the same connections.
+    this.#closing.abort(new GiveUpError());
     this.#cancel();
     if (this.#lastDecision) this.#emit({ action: 'end', reason });
   }

@@ -17,6 +17,6 @@ export async function probe(endpoint: Endpoint, signal: AbortSignal): Promise<Li
       error instanceof ReplyError || (isSwitchmasterError(error) && error.code === 'PROTOCOL_ERROR');
     return replied ? 'responds' : 'silent';
   } finally {
-    connection?.destroy();
+    connection?.release();
   }
 }

@@ -11,12 +11,16 @@ export async function withoutLogin(
   if (!checked.connection.hasPassword) return checked;
   const { peer } = checked.connection;
   try {
-    const connection = await Connection.open(context.endpoint(checked.address), signal);
+    const connection = await Connection.open(
+      { ...context.endpoint(checked.address), credentials: {} },
+      signal,
+    );
     if (connection.peer === peer) return { ...checked, connection };
     // The host name has resolved to another server this time.
     connection.destroy();
     return {};
   } catch (error) {
+    checked.connection.release();
     return { error: asSwitchmasterError(error, 'MASTER_UNREACHABLE') };
   } finally {
     checked.connection.destroy();

@@ -1,7 +1,9 @@
 import { after } from '../clock.ts';
+import { isSilence } from '../errors.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
+import { GiveUpError, linkSignals } from '../waiters.ts';
 import { queryRole, openNode } from './node.ts';
 
 /** A node's role, and whether the existing connection turned out to be dead. */
@@ -19,6 +21,8 @@ export async function checkRoleOrDeadSocket(
   endpoint: Endpoint,
   signal: AbortSignal,
 ): Promise<RoleCheck> {
+  // The connection is new or the server is known to be slow, so a second handshake would only add to its load.
+  if (connection.outlastsTimeout) return { role: await queryRole(connection, endpoint), isDead: false };
   let isPending = true;
   const pending = queryRole(connection, endpoint).finally(() => {
     isPending = false;
@@ -26,7 +30,7 @@ export async function checkRoleOrDeadSocket(
   const firstResult = pending.then((role) => ({ role, isDead: false }));
   const isSlow = halfTimeout(endpoint, pending);
   const secondResult = isSlow.then(async (): Promise<RoleCheck> => {
-    const role = await queryOnNewConnection(endpoint, signal);
+    const role = await queryOnNewConnection(endpoint, signal, pending);
     // If the first query has settled in the meantime, its result takes precedence.
     return isPending ? { role, isDead: true } : await firstResult;
   });
@@ -43,12 +47,26 @@ function halfTimeout({ commandTimeoutMs }: Endpoint, pending: Promise<unknown>):
 }
 
 /** Queries twice: by the second reply, the node has also processed any query that it received on the old connection. */
-async function queryOnNewConnection(endpoint: Endpoint, signal: AbortSignal): Promise<NodeRole> {
-  const fresh = await openNode(endpoint, signal);
+async function queryOnNewConnection(
+  endpoint: Endpoint,
+  closing: AbortSignal,
+  firstQuery: Promise<unknown>,
+): Promise<NodeRole> {
+  const needless = new AbortController();
+  const { signal, unlink } = linkSignals(closing, needless.signal);
+  // If the old connection times out, the next poll continues on the new one.
+  if (endpoint.tls)
+    firstQuery.then(
+      () => needless.abort(),
+      (error: unknown) => needless.abort(isSilence(error as Error) ? new GiveUpError() : undefined),
+    );
+  let fresh: Connection | undefined;
   try {
+    fresh = await openNode(endpoint, signal);
     await queryRole(fresh, endpoint);
     return await queryRole(fresh, endpoint);
   } finally {
-    fresh.destroy();
+    fresh?.destroy();
+    unlink();
   }
 }

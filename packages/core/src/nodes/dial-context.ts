@@ -34,6 +34,8 @@ export interface DialContext {
   endpoint(address: NodeAddress): Endpoint;
   /** See `spare-connections.ts`. */
   takeSpare(address: NodeAddress, signal: AbortSignal): Promise<DialSuccess | undefined>;
+  /** Closes the connections to a slow node that are kept for the next attempt. */
+  discardAttempts(address: NodeAddress): void;
   /** Registers a socket that is handed to a client. */
   trackSocket(socket: Socket, role: ConnectRole): void;
   suspect(address: NodeAddress): void;
@@ -88,14 +90,18 @@ export async function dialMaster(
   if (!result.connection) {
     if (isBusy(result.error)) return (await dialBusyMaster(context, address, signal)) ?? result;
     if (!signal.aborted) context.suspect(address);
+    if (!sameAddress(context.nodeToTry() ?? address, address)) context.discardAttempts(address);
     return result;
   }
   // This reply may be the one that verifies the master.
   if (!context.isUsable(address)) context.recordRole(address, result.role);
   const isMaster = result.role.kind === 'master';
   if (isMaster && context.isUsable(address)) return result;
+  if (isMaster) {
+    result.connection.release();
+    return tryAgain;
+  }
   result.connection.destroy();
-  if (isMaster) return tryAgain;
   if (!signal.aborted) context.suspect(address);
   return { error: roleMismatchError(address) };
 }

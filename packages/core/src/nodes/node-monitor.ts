@@ -7,6 +7,7 @@ import { parseRole, type NodeRole } from '../topology/replies/node-role.ts';
 import type { Unreachable } from '../topology/state/topology.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
+import { SlowConnections, type RetriedEndpoint } from '../wire/slow/slow-connections.ts';
 import { checkRoleOrDeadSocket } from './dead-connection.ts';
 import { nodeFailure, openNodeForQuery } from './node.ts';
 
@@ -28,7 +29,7 @@ export interface PollResult {
 
 /** Polls one node for its role over a dedicated connection. */
 export class NodeMonitor {
-  readonly #endpoint: Endpoint;
+  readonly #endpoint: RetriedEndpoint;
   readonly #idleMs: number;
   readonly #report: (result: PollResult) => void;
   readonly #onStaleSockets: (reason: StaleSocketReason) => void;
@@ -49,7 +50,7 @@ export class NodeMonitor {
     report: (result: PollResult) => void,
     onStaleSockets: (reason: StaleSocketReason) => void,
   ) {
-    this.#endpoint = endpoint;
+    this.#endpoint = { ...endpoint, slowConnections: new SlowConnections(this.#closing.signal) };
     this.#rate = rate;
     this.#info = info;
     this.#idleMs = idleMs;

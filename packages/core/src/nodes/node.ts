@@ -19,6 +19,7 @@ import { Connection } from '../wire/connection.ts';
 import { describeEndpoint, hasReplied, type Endpoint } from '../wire/dial.ts';
 import { reachedServerErrors } from '../wire/reached.ts';
 import { ReplyError } from '../wire/resp/reply.ts';
+import type { RetriedEndpoint } from '../wire/slow/slow-connections.ts';
 import { markBusy } from './busy.ts';
 
 /** Connects to a Redis node and authenticates. Aborting `signal` closes the connection, also later. */
@@ -49,7 +50,7 @@ export function openNodeForQuery(endpoint: NodeEndpoint, signal: AbortSignal): P
 }
 
 /** An endpoint whose server can be checked against what the sentinels report. */
-export interface NodeEndpoint extends Endpoint {
+export interface NodeEndpoint extends RetriedEndpoint {
   /** Throws if the role comes from the wrong server. */
   readonly verify?: (role: NodeRole) => void;
   /** Calls `open` until it reaches the right node, if the address can lead to several. */

@@ -1,6 +1,7 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { after } from '../clock.ts';
 import { freshRoleMs } from '../topology/state/selectors.ts';
+import { GiveUpError } from '../waiters.ts';
 import { dialAndCheckRole, type DialContext, type DialFailure, type DialSuccess } from './dial-context.ts';
 
 /** More handshakes at once would delay the resolver's own, on which the move depends. */
@@ -31,11 +32,11 @@ export class SpareConnections {
     const spare = this.#spares.find((one) => sameAddress(one.address, address));
     if (spare === undefined || signal.aborted) return undefined;
     this.#spares = this.#spares.filter((one) => one !== spare);
-    signal.addEventListener('abort', () => spare.controller.abort(), { once: true });
+    signal.addEventListener('abort', () => spare.controller.abort(signal.reason), { once: true });
     const result = await spare.result;
     // A connection that arrived before the promotion has seen a replica, or was closed by it.
     if (result.connection && !result.connection.isClosed && result.role.kind === 'master') return result;
-    spare.controller.abort();
+    release(spare);
     return undefined;
   }
 
@@ -46,6 +47,11 @@ export class SpareConnections {
   #discard(spare: Spare): void {
     if (!this.#spares.includes(spare)) return;
     this.#spares = this.#spares.filter((one) => one !== spare);
-    spare.controller.abort();
+    release(spare);
   }
+}
+
+/** If the node is slow, a client's own attempt continues on the spare's socket. */
+function release({ controller }: Spare): void {
+  controller.abort(new GiveUpError());
 }

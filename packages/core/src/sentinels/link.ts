@@ -7,6 +7,7 @@ import { isAuthError, type Command } from '../wire/command.ts';
 import type { Connection } from '../wire/connection.ts';
 import { describeEndpoint, type Endpoint } from '../wire/dial.ts';
 import type { ReplyError, Reply } from '../wire/resp/reply.ts';
+import { SlowConnections, type RetriedEndpoint } from '../wire/slow/slow-connections.ts';
 import { SentinelSession } from './session.ts';
 
 export interface LinkOptions {
@@ -36,7 +37,7 @@ type State =
 
 /** The connection to one sentinel. It subscribes to events, runs queries, and reconnects until it is closed. */
 export class Link {
-  readonly endpoint: Endpoint;
+  readonly endpoint: RetriedEndpoint;
   readonly #options: LinkOptions;
   readonly #listener: LinkListener;
   #state: State = { kind: 'connecting' };
@@ -46,7 +47,7 @@ export class Link {
   readonly #closing = new AbortController();
 
   constructor(endpoint: Endpoint, options: LinkOptions, listener: LinkListener) {
-    this.endpoint = endpoint;
+    this.endpoint = { ...endpoint, slowConnections: new SlowConnections(this.#closing.signal) };
     this.#options = options;
     this.#listener = listener;
     this.#backoff = backoff(options.backoff);

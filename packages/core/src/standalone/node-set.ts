@@ -11,6 +11,7 @@ import { backoff, type Backoff } from '../wire/backoff.ts';
 import type { Connection } from '../wire/connection.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import type { Reply } from '../wire/resp/reply.ts';
+import { SlowConnections } from '../wire/slow/slow-connections.ts';
 import { MasterSearch } from './master-search.ts';
 import { selectMaster, listReplicas, claimsMaster, noMasterError, type NodeReport } from './node-reports.ts';
 import { closesOnRole, isDisconnect, PingOnlyFallbacks } from './ping-only.ts';
@@ -38,6 +39,7 @@ export class NodeSet {
   readonly #options: ParsedNodeSetOptions;
   readonly #listeners = new Set<SourceListener>();
   readonly #closing = createCloseController();
+  readonly #slowConnections = new SlowConnections(this.#closing.signal);
   /** The host name that each IP address was resolved from, for TLS certificate checks. */
   readonly #hostNames = new Map<string, string>();
   /** The addresses of servers that close the connection at an unknown command. */
@@ -108,7 +110,7 @@ export class NodeSet {
     const fallbacks = new PingOnlyFallbacks(endpoint.fallbacks, () =>
       this.#pingOnly.has(addressKey(endpoint.address)),
     );
-    return { ...endpoint, tls, fallbacks, isStandalone: true };
+    return { ...endpoint, tls, fallbacks, isStandalone: true, mayBeBalanced: () => true };
   }
 
   async #refresh(): Promise<void> {
@@ -219,11 +221,15 @@ export class NodeSet {
   }
 
   async #queryRole(address: NodeAddress): Promise<NodeReport['role']> {
-    const endpoint = this.adaptEndpoint(endpointAt(address, 'node', this.#options.server, this.#options));
+    const base = endpointAt(address, 'node', this.#options.server, this.#options);
+    const endpoint = { ...this.adaptEndpoint(base), slowConnections: this.#slowConnections };
     let connection: Connection | undefined;
     try {
       connection = await openNode(endpoint, this.#closing.signal);
-      return await queryRole(connection, endpoint);
+      const role = await queryRole(connection, endpoint);
+      // After a replica's reply, only a new connection can reach the master through a load balancer.
+      if (role.kind === 'master') connection.release();
+      return role;
     } catch (error) {
       // After an outage, another kind of server may have the address.
       const wasPingOnly = this.#pingOnly.delete(addressKey(address));

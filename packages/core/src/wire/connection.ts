@@ -5,6 +5,7 @@ import { deadline } from '../clock.ts';
 import { SwitchmasterError, toSentence, type SwitchmasterErrorCode } from '../errors.ts';
 import type { Query, Restriction } from '../auth/permissions.ts';
 import { currentCredentials, DynamicCredentials, type StaticCredentials } from '../auth/credentials.ts';
+import { hasStoppedWaiting } from '../waiters.ts';
 import { dial, describeEndpoint, describeTlsError, hasReplied, reset, type Endpoint } from './dial.ts';
 import { connectWithFallback } from './plain-text-fallback.ts';
 import { RespSocket } from './resp-socket.ts';
@@ -13,6 +14,7 @@ import { handshakeError, restriction, warnPasswordUnused } from './handshake-err
 import { redactDecoderError, redactServerText } from './redact.ts';
 import { isSentinelUser, recordSentinelUser } from '../auth/sentinel-users.ts';
 import { ReplyError, type Reply } from './resp/reply.ts';
+import type { RetriedEndpoint, SlowConnections } from './slow/slow-connections.ts';
 
 /** Shared, because capturing a stack trace would add to the cost of every client's connection. */
 const detached = new SwitchmasterError('CLOSED', 'The socket was detached from this connection.');
@@ -28,25 +30,31 @@ export class Connection {
   readonly #signal: AbortSignal;
   /** The `AUTH` that {@link startAuthentication} has sent, until it succeeds. */
   #authentication: Promise<void> | undefined;
+  /** `undefined` unless the socket can serve another attempt. */
+  #slowConnections: SlowConnections | undefined;
+  #isResp3 = false;
+  /** Whether the socket belongs to {@link SlowConnections} now. */
+  #isKept = false;
   #closedBy: Error | undefined;
   #onClose: (error: Error) => void = () => {};
   #onMessage: ((channel: string, payload: string) => void) | undefined;
 
   /** Gets the current credentials and connects, without authenticating. `signal` closes the connection at any time. */
-  static async open(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
+  static async open(endpoint: RetriedEndpoint, signal: AbortSignal): Promise<Connection> {
     const credentials = await currentCredentials(endpoint.credentials, endpoint.credentialsTimeoutMs, signal);
-    const connect = async (target: Endpoint): Promise<Connection> =>
-      new Connection(
-        target,
-        credentials,
-        new RespSocket(await dial(target, signal), target.replyLimits),
-        signal,
-      );
+    const hasPassword = credentials.password !== undefined;
+    const connect = async (target: RetriedEndpoint): Promise<Connection> => {
+      const resp =
+        target.tls && target.slowConnections
+          ? await target.slowConnections.open({ endpoint: target, hasPassword, signal })
+          : new RespSocket(await dial(target, signal), target.replyLimits);
+      return new Connection(target, credentials, resp, signal);
+    };
     return await connectWithFallback(endpoint, connect);
   }
 
   private constructor(
-    endpoint: Endpoint,
+    endpoint: RetriedEndpoint,
     credentials: StaticCredentials,
     resp: RespSocket,
     signal: AbortSignal,
@@ -57,6 +65,7 @@ export class Connection {
     this.#socket = socket;
     this.peer = socket.remoteAddress && `${socket.remoteAddress} ${socket.remotePort}`;
     this.#resp = resp;
+    this.#slowConnections = endpoint.tls && endpoint.slowConnections;
     resp.listener = {
       replied: () => endpoint.replied.add(addressKey(endpoint.address)),
       message: (channel, payload) => this.#onMessage?.(channel, payload),
@@ -65,7 +74,7 @@ export class Connection {
     };
     this.#signal = signal;
     signal.addEventListener('abort', this.#onAbort);
-    if (signal.aborted) this.destroy();
+    if (signal.aborted) this.#onAbort();
   }
 
   /** When data was last received. */
@@ -75,6 +84,11 @@ export class Connection {
 
   get hasPassword(): boolean {
     return this.#credentials.password !== undefined;
+  }
+
+  /** Whether the socket stays open for the next attempt if a command that is sent now times out. */
+  get outlastsTimeout(): boolean {
+    return this.#slowConnections?.waitsForReply(this.#resp, this.#endpoint) ?? false;
   }
 
   get certificate(): PeerCertificate | undefined {
@@ -106,6 +120,8 @@ export class Connection {
   ): Promise<ReplyError | undefined> {
     const command = ['SUBSCRIBE', ...channels];
     this.#onMessage = onMessage;
+    // With RESP2, a subscribed socket accepts no login.
+    if (!this.#isResp3) this.#slowConnections = undefined;
     const replies = await this.#send([command], channels.length, true);
     return replies.find((reply) => reply instanceof ReplyError);
   }
@@ -144,6 +160,7 @@ export class Connection {
     const [reply] = await this.requestAll([command]);
     if (!(reply instanceof ReplyError)) {
       this.#accepted(credentials);
+      this.#isResp3 = true;
       return true;
     }
     const error: unknown = reply;
@@ -229,8 +246,30 @@ export class Connection {
   }
 
   destroy(error?: Error): void {
+    if (this.#isKept) return;
     this.#finish(error ?? this.#closedLocally());
     this.#socket.destroy();
+  }
+
+  /** Like {@link destroy}, for a caller that may connect again soon. If the server is slow, that reuses the socket. */
+  release(): void {
+    const isWorthKeeping =
+      this.#resp.awaitsReplySince === undefined
+        ? this.#slowConnections?.wasSlow(this.#endpoint)
+        : this.outlastsTimeout;
+    if (isWorthKeeping) this.#keep(this.#closedLocally());
+    else this.destroy();
+  }
+
+  /** Closes this connection, but not its socket. */
+  #keep(error: Error): void {
+    const slowConnections = this.#slowConnections;
+    if (this.#closedBy || !slowConnections) return this.destroy(error);
+    this.#isKept = true;
+    this.#resp.listener = undefined;
+    const { hasPassword } = this;
+    slowConnections.keep(this.#resp, { endpoint: this.#endpoint, hasPassword, signal: this.#signal });
+    this.#finish(error);
   }
 
   #closedLocally(): Error {
@@ -241,10 +280,13 @@ export class Connection {
     if (this.#closedBy) return Promise.reject(this.#closedBy);
     return new Promise((resolve, reject) => {
       const { commandTimeoutMs } = this.#endpoint;
+      const { outlastsTimeout } = this;
       const cancelDeadline = deadline(commandTimeoutMs, () => {
         const names = [...new Set(commands.map(commandName))].join(', ');
         if (this.#endpoint.resetsOnTimeout) reset(this.#socket);
-        this.destroy(this.#error('TIMED_OUT', `did not reply to ${names} within ${commandTimeoutMs} ms`));
+        const error = this.#error('TIMED_OUT', `did not reply to ${names} within ${commandTimeoutMs} ms`);
+        if (outlastsTimeout) this.#keep(error);
+        else this.destroy(error);
       });
       this.#resp.send({
         ...{ commands, expected, endsOnError },
@@ -263,7 +305,7 @@ export class Connection {
     });
   }
 
-  readonly #onAbort = (): void => this.destroy();
+  readonly #onAbort = (): void => (hasStoppedWaiting(this.#signal) ? this.release() : this.destroy());
 
   #invalidReplyError(cause: Error): SwitchmasterError {
     const redacted = redactDecoderError(cause.message, this.#credentials);

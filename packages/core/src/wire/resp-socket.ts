@@ -29,22 +29,30 @@ export interface RespListener {
 
 interface SentRequest {
   readonly request: Request;
+  readonly sentAt: number;
   readonly replies: Reply[];
+  isRejected: boolean;
 }
 
 /** Far above any real deployment. A flood of push messages would starve the event loop. */
 const maxPushesPerSecond = 5000;
 
-/** Matches the replies on one socket with their requests. */
+/**
+ * Matches the replies on one socket with their requests. The replies to rejected requests are discarded. Until they have
+ * arrived, new requests are not written, so that retries add no work to a slow server.
+ */
 export class RespSocket {
   readonly socket: Socket;
   listener: RespListener | undefined;
+  /** Called when all replies to a request have arrived, even if it was rejected. */
+  onReply: ((sentAt: number) => void) | undefined;
   lastByteAt: number = now();
   hasReceivedData = false;
   /** The first reply, if it is an error and no other has followed. A full server sends one before it disconnects. */
   refusal: ReplyError | undefined;
   readonly #decoder: Decoder;
   readonly #sent: SentRequest[] = [];
+  readonly #unsent: Request[] = [];
   readonly #pushes: RateLimiter = new RateLimiter(maxPushesPerSecond);
   #replyCount = 0;
   #expectsMessages = false;
@@ -61,8 +69,14 @@ export class RespSocket {
     return this.socket.destroyed || this.socket.readableEnded;
   }
 
+  /** When the oldest request in flight was sent. */
+  get awaitsReplySince(): number | undefined {
+    return this.#sent[0]?.sentAt;
+  }
+
   send(request: Request): void {
-    this.#sent.push({ request, replies: [] });
+    if (this.#sent[0]?.isRejected) return void this.#unsent.push(request);
+    this.#sent.push({ request, sentAt: now(), replies: [], isRejected: false });
     this.#expectsMessages ||= request.endsOnError;
     if (request.isCorked) {
       this.socket.cork();
@@ -72,7 +86,13 @@ export class RespSocket {
   }
 
   rejectAll(error: Error): void {
-    for (const { request } of this.#sent.splice(0)) request.reject(error);
+    for (const sent of this.#sent) sent.isRejected = true;
+    for (const request of [...this.#sent.map((sent) => sent.request), ...this.#unsent.splice(0)])
+      request.reject(error);
+  }
+
+  destroy(): void {
+    this.socket.destroy();
   }
 
   /** Removes this object's listeners from the socket. */
@@ -115,7 +135,9 @@ export class RespSocket {
     const ended = request.endsOnError && reply instanceof ReplyError;
     if (replies.length < request.expected && !ended) return;
     this.#sent.shift();
-    request.resolve(replies);
+    this.onReply?.(first.sentAt);
+    if (!first.isRejected) request.resolve(replies);
+    else for (const unsent of this.#unsent.splice(0)) this.send(unsent);
   }
 }
 

@@ -121,8 +121,11 @@ export class Socket extends Duplex implements Pollable {
   #accept(): void {
     if (this.#server.state === 'down') return this.#send('ECONNREFUSED');
     this.#server.connections.add(this.#connection);
-    if (this.#options.usesTls) this.#down.push(() => this.#toServer(() => this.#send('connect')));
-    else this.#send('connect');
+    if (!this.#options.usesTls) return this.#send('connect');
+    this.#down.push(() => {
+      this.connecting = false;
+      this.#toServer(() => this.#send('connect'));
+    });
   }
 
   #toServer(run: () => void): void {

@@ -1,0 +1,77 @@
+import { now } from '../../clock.ts';
+import { SwitchmasterError } from '../../errors.ts';
+import { connectDeadline, dial, type Endpoint } from '../dial.ts';
+import { RespSocket } from '../resp-socket.ts';
+import { respondsToNewConnection } from './probe.ts';
+
+/** A TLS connection that is being opened. Once TCP has connected, a timeout ends only the wait for it. */
+export class Handshake {
+  readonly startedAt: number = now();
+  readonly #dialing = new AbortController();
+  readonly #result: Promise<RespSocket>;
+  #socket: RespSocket | undefined;
+  #hasFailed = false;
+  #timeout: SwitchmasterError | undefined;
+  #rejectWait: ((error: Error) => void) | undefined;
+
+  constructor(endpoint: Endpoint, onDone: (socket: RespSocket) => void) {
+    const onSlow = (timeout: SwitchmasterError): void => {
+      this.#timeout = timeout;
+      this.#rejectWait?.(timeout);
+    };
+    this.#result = dial(endpoint, this.#dialing.signal, onSlow).then((socket) => {
+      this.#socket = new RespSocket(socket, endpoint.replyLimits);
+      if (this.#dialing.signal.aborted) socket.destroy();
+      onDone(this.#socket);
+      return this.#socket;
+    });
+    this.#result.catch(() => (this.#hasFailed = true));
+  }
+
+  get isClosed(): boolean {
+    return this.#hasFailed || this.#dialing.signal.aborted || this.#socket?.isClosed === true;
+  }
+
+  get hasTimedOut(): boolean {
+    return this.#timeout !== undefined;
+  }
+
+  /** Waits for up to the connect timeout. Resolves with `undefined` if a new connection would be ready sooner. */
+  async wait(endpoint: Endpoint, signal: AbortSignal): Promise<RespSocket | undefined> {
+    const onAbort = (): void =>
+      this.#rejectWait?.(new SwitchmasterError('CLOSED', 'The connection attempt was cancelled.'));
+    let stopWaiting: (() => void) | undefined;
+    signal.addEventListener('abort', onAbort);
+    try {
+      return await new Promise((resolve, reject) => {
+        this.#rejectWait = reject;
+        this.#result.then(resolve, reject);
+        if (signal.aborted) onAbort();
+        else if (this.#timeout && !this.#socket)
+          stopWaiting = this.#waitAgain(endpoint, this.#timeout, () => resolve(undefined));
+      });
+    } finally {
+      stopWaiting?.();
+      signal.removeEventListener('abort', onAbort);
+    }
+  }
+
+  /** A pending {@link wait} rejects with the timeout, so that its caller retries. */
+  destroy(): void {
+    if (this.#timeout) this.#rejectWait?.(this.#timeout);
+    this.#dialing.abort();
+    this.#socket?.destroy();
+  }
+
+  /** Reports the timeout again after the same time. Returns a function that cancels the wait. */
+  #waitAgain(endpoint: Endpoint, timeout: Error, onStuck: () => void): () => void {
+    const probing = new AbortController();
+    const cancelTimeout = connectDeadline(endpoint.connectTimeoutMs, () => this.#rejectWait?.(timeout));
+    if (endpoint.mayBeBalanced?.())
+      void respondsToNewConnection(endpoint, probing.signal).then((responds) => responds && onStuck());
+    return () => {
+      cancelTimeout();
+      probing.abort();
+    };
+  }
+}

@@ -1,0 +1,150 @@
+import { addressKey, type NodeAddress } from '../../address.ts';
+import { after, now } from '../../clock.ts';
+import { hasStoppedWaiting } from '../../waiters.ts';
+import type { Endpoint } from '../dial.ts';
+import { RespSocket } from '../resp-socket.ts';
+import { Handshake } from './handshake.ts';
+import { maxWaitMs, recordDelay, replyWaitMs, type Slowness } from './slowness.ts';
+
+/*
+ * A server handles one TLS handshake at a time, and pays for it even if the client has left. If each timeout caused a new
+ * handshake, many clients would keep it overloaded. So every timeout is reported to the caller, but the socket stays open,
+ * and the caller's next attempt continues on it. That attempt logs in and queries the server as on a new socket.
+ */
+
+/** The endpoint of a caller that retries by itself. */
+export interface RetriedEndpoint extends Endpoint {
+  /** Applies only to TLS. */
+  readonly slowConnections?: SlowConnections | undefined;
+}
+
+/** One attempt to use a server. */
+export interface ConnectionRequest {
+  readonly endpoint: Endpoint;
+  /** A socket that may have logged in must not serve an attempt without a password. */
+  readonly hasPassword: boolean;
+  readonly signal: AbortSignal;
+}
+
+interface Entry {
+  readonly key: string;
+  readonly hasPassword: boolean;
+  readonly connection: Handshake | RespSocket;
+  readonly remove: () => void;
+}
+
+/** Keeps the TLS connections of one owner, such as a monitor, open between its attempts while a server is slow. */
+export class SlowConnections {
+  readonly #entries = new Set<Entry>();
+  /** The handshakes that an attempt is waiting for, with their address keys. */
+  readonly #awaited = new Map<Handshake, string>();
+  /** By address key. */
+  readonly #slowness = new Map<string, Slowness>();
+  readonly #closing: AbortSignal;
+  readonly #maxWaitMs: number;
+
+  constructor(closing: AbortSignal, limitMs: number = maxWaitMs) {
+    this.#closing = closing;
+    this.#maxWaitMs = limitMs;
+    closing.addEventListener('abort', () => [...this.#entries].forEach(destroy));
+  }
+
+  /** Continues on the socket of an earlier attempt, or else opens one. */
+  async open(request: ConnectionRequest): Promise<RespSocket> {
+    for (;;) {
+      const connection = this.#take(request) ?? this.#startHandshake(request.endpoint);
+      const socket = connection instanceof RespSocket ? connection : await this.#await(connection, request);
+      if (socket) return socket;
+      connection.destroy();
+    }
+  }
+
+  /** Whether to keep this socket if a command that is sent now times out. */
+  waitsForReply(socket: RespSocket, endpoint: Endpoint): boolean {
+    const at = now();
+    const reply = {
+      sentAt: socket.awaitsReplySince ?? at,
+      isFirst: !socket.hasReceivedData,
+      mayBeBalanced: !socket.hasReceivedData && endpoint.mayBeBalanced?.() === true,
+    };
+    const waitMs = replyWaitMs(this.#slowness.get(addressKey(endpoint.address)), reply);
+    return at - reply.sentAt < Math.min(waitMs, this.#maxWaitMs);
+  }
+
+  /** Whether the server has been slow recently, so that a working connection is worth keeping. */
+  wasSlow({ address }: Endpoint): boolean {
+    return now() - (this.#slowness.get(addressKey(address))?.endedAt ?? -Infinity) < this.#maxWaitMs;
+  }
+
+  /** Keeps a connection until the next attempt takes it, its request is cancelled, or the limit has passed. */
+  keep(connection: Handshake | RespSocket, { endpoint, hasPassword, signal }: ConnectionRequest): void {
+    const isCancelled = (): boolean => signal.aborted && !hasStoppedWaiting(signal);
+    const leftMs = this.#maxWaitMs - (connection instanceof Handshake ? now() - connection.startedAt : 0);
+    if (connection.isClosed || leftMs <= 0 || isCancelled() || this.#closing.aborted)
+      return connection.destroy();
+    const onAbort = (): void => void (isCancelled() && destroy(entry));
+    const cancelTimer = after(leftMs, () => destroy(entry));
+    const remove = (): void => {
+      cancelTimer();
+      signal.removeEventListener('abort', onAbort);
+      this.#entries.delete(entry);
+    };
+    const entry: Entry = { key: addressKey(endpoint.address), hasPassword, connection, remove };
+    signal.addEventListener('abort', onAbort);
+    this.#entries.add(entry);
+  }
+
+  /** Closes the connections to an address that are kept, and the handshakes with it that have timed out. */
+  discard(address: NodeAddress): void {
+    const key = addressKey(address);
+    for (const entry of this.#entries) if (entry.key === key) destroy(entry);
+    for (const [handshake, to] of this.#awaited) if (to === key && handshake.hasTimedOut) handshake.destroy();
+  }
+
+  #take({ endpoint, hasPassword }: ConnectionRequest): Handshake | RespSocket | undefined {
+    const key = addressKey(endpoint.address);
+    for (const entry of this.#entries) {
+      if (entry.connection.isClosed) destroy(entry);
+      else if (entry.key === key && entry.hasPassword === hasPassword) {
+        entry.remove();
+        return entry.connection;
+      }
+    }
+    return undefined;
+  }
+
+  #startHandshake(endpoint: Endpoint): Handshake {
+    const handshake = new Handshake(endpoint, (socket) => {
+      this.#recordIfSlow(endpoint, handshake.startedAt);
+      socket.onReply = (sentAt) => this.#recordIfSlow(endpoint, sentAt);
+    });
+    return handshake;
+  }
+
+  async #await(handshake: Handshake, request: ConnectionRequest): Promise<RespSocket | undefined> {
+    this.#awaited.set(handshake, addressKey(request.endpoint.address));
+    try {
+      return await handshake.wait(request.endpoint, request.signal);
+    } catch (error) {
+      this.keep(handshake, request);
+      throw error;
+    } finally {
+      this.#awaited.delete(handshake);
+    }
+  }
+
+  /** After half of the command timeout, a monitor's check for a dead connection already causes a handshake. */
+  #recordIfSlow({ address, connectTimeoutMs, commandTimeoutMs }: Endpoint, startedAt: number): void {
+    const endedAt = now();
+    if (endedAt - startedAt < Math.min(connectTimeoutMs, commandTimeoutMs / 2)) return;
+    for (const [key, slowness] of this.#slowness)
+      if (endedAt - slowness.endedAt > this.#maxWaitMs) this.#slowness.delete(key);
+    const key = addressKey(address);
+    this.#slowness.set(key, recordDelay(this.#slowness.get(key), startedAt, endedAt));
+  }
+}
+
+function destroy({ connection, remove }: Entry): void {
+  remove();
+  connection.destroy();
+}

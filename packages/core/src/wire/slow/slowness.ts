@@ -1,0 +1,47 @@
+/*
+ * A reply that does not arrive may be slow, or its connection may have been dropped, which only a new connection can show.
+ * So an established connection is given more time only after the server has been slow twice in a row.
+ */
+
+/** The longest wait for one handshake or reply, unless the timeout options are higher. */
+export const maxWaitMs = 30_000;
+
+/** A server that stays slow delays the next command too, which is sent within this time. */
+const staysSlowMs = 2000;
+
+/** The last handshake or reply that a server has completed late. */
+export interface Slowness {
+  readonly endedAt: number;
+  /** How long the next replies may take. */
+  readonly nextWaitMs: number;
+}
+
+/** Records a handshake or reply that was completed late. */
+export function recordDelay(last: Slowness | undefined, startedAt: number, endedAt: number): Slowness {
+  // Commands that were in flight together have seen the same delay.
+  const isRepeated = isSlowAt(last, startedAt) && (startedAt >= last.endedAt || last.nextWaitMs > 0);
+  const nextWaitMs = isRepeated ? Math.max(2 * (endedAt - startedAt), last.nextWaitMs) : 0;
+  return { endedAt, nextWaitMs: Math.min(nextWaitMs, maxWaitMs) };
+}
+
+export interface AwaitedReply {
+  readonly sentAt: number;
+  /** Whether the connection has not had a reply yet. */
+  readonly isFirst: boolean;
+  /** See `Endpoint.mayBeBalanced`. */
+  readonly mayBeBalanced: boolean;
+}
+
+/** How long a connection is kept for a reply in spite of the command timeout. */
+export function replyWaitMs(
+  slowness: Slowness | undefined,
+  { sentAt, isFirst, mayBeBalanced }: AwaitedReply,
+): number {
+  if (isSlowAt(slowness, sentAt)) return isFirst ? maxWaitMs : slowness.nextWaitMs;
+  // A quick handshake may have been with a load balancer, which can lead the next connection to a healthy server.
+  return isFirst && !mayBeBalanced ? maxWaitMs : 0;
+}
+
+function isSlowAt(slowness: Slowness | undefined, at: number): slowness is Slowness {
+  return slowness !== undefined && at <= slowness.endedAt + staysSlowMs;
+}
