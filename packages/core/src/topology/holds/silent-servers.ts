@@ -1,5 +1,5 @@
 import { addressKey } from '../../address.ts';
-import { activeFailover, announcementTimeoutMs } from '../state/selectors.ts';
+import { activeFailover, announcementTimeoutMs, isPromotionSent } from '../state/selectors.ts';
 import type { Failover, Provisional, Topology } from '../state/topology.ts';
 import { holdCauseOf } from './hold-causes.ts';
 
@@ -19,8 +19,14 @@ export function promotionWaitMs(topology: Topology): number {
   if (!failover || failover.promotedAt !== undefined) return holdTimeoutMs;
   // A hold that has expired does not begin again.
   if ((holdCauseOf(topology, failover)?.until ?? Infinity) <= topology.decidedAt) return holdTimeoutMs;
-  const isSilent = failover.leaderLost ? failover.wasLeaderSilent : isCandidateSilent(topology, failover);
-  return isSilent ? stallTimeoutMs : holdTimeoutMs;
+  if (failover.leaderLost) return failover.wasLeaderSilent ? stallTimeoutMs : holdTimeoutMs;
+  return isCandidateSilent(topology, failover) ? candidateWaitMs(topology, failover) : holdTimeoutMs;
+}
+
+/** Once the promotion is sent, all processes connect to the candidate. It may reply only after their TLS handshakes. */
+function candidateWaitMs({ settings }: Topology, failover: Failover): number {
+  const { usesTls, stallTimeoutMs, tlsStallTimeoutMs = stallTimeoutMs } = settings;
+  return usesTls && isPromotionSent(failover) ? tlsStallTimeoutMs : stallTimeoutMs;
 }
 
 /** How long traffic waits for an announcement after the leader is lost. */
