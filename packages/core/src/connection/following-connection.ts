@@ -5,6 +5,7 @@ import { allowsReads } from '../cross-copy.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { ConnectRole } from '../nodes/dial-context.ts';
+import { releaseUnused } from '../nodes/unused-sockets.ts';
 import { diagnose } from '../resolver/diagnose.ts';
 import type { ConnectOptions, Resolver } from '../resolver/resolver.ts';
 import { GiveUpError } from '../waiters.ts';
@@ -234,7 +235,7 @@ export class FollowingConnection {
     if ((!isUnfit && newReplicas.length === 0) || this.#dialing || this.isHeld) return;
     const socket = await this.#connect().catch(() => undefined);
     this.#dialing = undefined;
-    socket?.destroy();
+    if (socket) releaseUnused(socket);
     const better = socket && addressOf(socket);
     if (!better || isSameNode(better, address) || this.#closed) return;
     if (isUnfit || newReplicas.some((one) => isSameNode(one, better))) this.#follower.drainAndMove(better);

@@ -27,6 +27,10 @@ export class ClientSockets {
     socket.on('close', this.#forget);
   }
 
+  delete(socket: Socket): void {
+    this.#open.delete(socket.off('close', this.#forget));
+  }
+
   to(address: NodeAddress): Socket[] {
     return [...this.#open].filter((socket) => {
       const peer = addressOf(socket);

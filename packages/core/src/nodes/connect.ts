@@ -16,6 +16,7 @@ import {
   type DialContext,
 } from './dial-context.ts';
 import { markRunId } from './run-id.ts';
+import { allowRelease } from './unused-sockets.ts';
 
 /** Makes `connect()` fail when a direct connection attempt would fail, for clients that have their own retry logic. */
 export interface Attempt {
@@ -53,6 +54,7 @@ export async function connect(
     markAuthenticated(socket, !request.anonymous && result.connection.hasPassword);
     markRunId(socket, result.role.instance?.runId);
     context.trackSocket(socket, request.role);
+    if (request.role === 'replica') allowRelease(socket, result.connection, context);
     return socket;
   } finally {
     releaseProcess();

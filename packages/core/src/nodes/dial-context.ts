@@ -38,6 +38,7 @@ export interface DialContext {
   discardAttempts(address: NodeAddress): void;
   /** Registers a socket that is handed to a client. */
   trackSocket(socket: Socket, role: ConnectRole): void;
+  untrackSocket(socket: Socket): void;
   suspect(address: NodeAddress): void;
   /** See `explain()` of `topology/reporting/diagnosis.ts`. */
   explain(address: NodeAddress, error: SwitchmasterError): SwitchmasterError;

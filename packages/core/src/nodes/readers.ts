@@ -11,7 +11,7 @@ export class Readers {
 
   constructor(onChange: (nodes: readonly NodeAddress[]) => void) {
     this.#onChange = onChange;
-    const remove = (socket: Socket): void => this.#remove(socket);
+    const remove = (socket: Socket): void => this.delete(socket);
     this.#onClose = function onClose() {
       remove(this);
     };
@@ -29,7 +29,8 @@ export class Readers {
     }
   }
 
-  #remove(socket: Socket): void {
+  delete(socket: Socket): void {
+    socket.off('close', this.#onClose);
     const address = addressOf(socket);
     const known = address && this.#sockets.get(addressKey(address));
     if (known === undefined) return;

@@ -91,6 +91,11 @@ export class Connection {
     return this.#slowConnections?.waitsForReply(this.#resp, this.#endpoint) ?? false;
   }
 
+  /** Whether the server has been slow recently, so that this socket is worth keeping for the next attempt. */
+  get isServerSlow(): boolean {
+    return this.#slowConnections?.wasSlow(this.#endpoint) ?? false;
+  }
+
   get certificate(): PeerCertificate | undefined {
     if (!(this.#socket instanceof TLSSocket)) return undefined;
     const certificate = this.#socket.getPeerCertificate(true);
@@ -231,6 +236,12 @@ export class Connection {
     return this.#resp.detach().ref();
   }
 
+  /** Keeps a detached socket that has not been used for the next attempt. */
+  takeBack(): void {
+    this.#resp.attach().unref();
+    this.#passSocketOn();
+  }
+
   /** Like {@link destroy}, but first sends the commands of this tick. It does not wait for their replies. */
   close(): void {
     const socket = this.#socket;
@@ -254,22 +265,23 @@ export class Connection {
   /** Like {@link destroy}, for a caller that may connect again soon. If the server is slow, that reuses the socket. */
   release(): void {
     const isWorthKeeping =
-      this.#resp.awaitsReplySince === undefined
-        ? this.#slowConnections?.wasSlow(this.#endpoint)
-        : this.outlastsTimeout;
+      this.#resp.awaitsReplySince === undefined ? this.isServerSlow : this.outlastsTimeout;
     if (isWorthKeeping) this.#keep(this.#closedLocally());
     else this.destroy();
   }
 
   /** Closes this connection, but not its socket. */
   #keep(error: Error): void {
-    const slowConnections = this.#slowConnections;
-    if (this.#closedBy || !slowConnections) return this.destroy(error);
+    if (this.#closedBy || !this.#slowConnections) return this.destroy(error);
+    this.#passSocketOn();
+    this.#finish(error);
+  }
+
+  #passSocketOn(): void {
     this.#isKept = true;
     this.#resp.listener = undefined;
-    const { hasPassword } = this;
-    slowConnections.keep(this.#resp, { endpoint: this.#endpoint, hasPassword, signal: this.#signal });
-    this.#finish(error);
+    const request = { endpoint: this.#endpoint, hasPassword: this.hasPassword, signal: this.#signal };
+    this.#slowConnections?.keep(this.#resp, request);
   }
 
   #closedLocally(): Error {

@@ -61,7 +61,7 @@ export class RespSocket {
     this.socket = socket;
     const sink: Sink = { reply: (reply) => this.#handleReply(reply), push: (push) => this.#handlePush(push) };
     this.#decoder = new Decoder(sink, limits);
-    socket.on('data', this.#onData).on('close', this.#onClose).on('error', this.#onError);
+    this.attach();
   }
 
   /** A socket emits `close` only some time after it has ended. */
@@ -93,6 +93,10 @@ export class RespSocket {
 
   destroy(): void {
     this.socket.destroy();
+  }
+
+  attach(): Socket {
+    return this.socket.on('data', this.#onData).on('close', this.#onClose).on('error', this.#onError);
   }
 
   /** Removes this object's listeners from the socket. */

@@ -71,7 +71,6 @@ export class SlowConnections {
     return at - reply.sentAt < Math.min(waitMs, this.#maxWaitMs);
   }
 
-  /** Whether the server has been slow recently, so that a working connection is worth keeping. */
   wasSlow({ address }: Endpoint): boolean {
     return now() - (this.#slowness.get(addressKey(address))?.endedAt ?? -Infinity) < this.#maxWaitMs;
   }
