@@ -1,0 +1,221 @@
+import {
+  eventually,
+  selfSignedCertificate,
+  startFakeNode,
+  startFakeSentinel,
+  until,
+  type FakeNode,
+} from '@switchmaster/testing';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { parseServerOptions } from '../src/options/server.ts';
+import { Connection } from '../src/wire/connection.ts';
+import { endpointAt } from '../src/wire/dial.ts';
+import { SlowConnections, type RetriedEndpoint } from '../src/wire/slow/slow-connections.ts';
+import { StallingRelay } from './stalling-relay.ts';
+import { addressOnly, assertNoLeaks } from './support.ts';
+
+assertNoLeaks();
+
+const certificate = selfSignedCertificate();
+const short = 50;
+/** For steps that must succeed, also on a busy machine. */
+const long = 20_000;
+
+type Open = (changes?: Partial<RetriedEndpoint>, signal?: AbortSignal) => Promise<Connection>;
+
+/** Returns a function that makes one attempt of the same owner. */
+function ownerOf({ address }: StallingRelay, limitMs?: number): { open: Open; closing: AbortController } {
+  const closing = new AbortController();
+  onTestFinished(() => closing.abort());
+  const timeouts = { connectTimeoutMs: long, commandTimeoutMs: long, credentialsTimeoutMs: long };
+  const server = parseServerOptions('node', undefined, { tls: { ca: certificate.ca } });
+  const endpoint = endpointAt(address, 'node', server, { ...timeouts, mapAddress: addressOnly });
+  const slowConnections = new SlowConnections(closing.signal, limitMs);
+  const open: Open = (changes, signal = closing.signal) =>
+    Connection.open({ ...endpoint, slowConnections, ...changes }, signal);
+  return { open, closing };
+}
+
+async function start({ isStalled = false, limitMs = 30_000 } = {}): Promise<
+  ReturnType<typeof ownerOf> & { node: FakeNode; relay: StallingRelay }
+> {
+  const node = await startFakeNode({ tls: certificate });
+  onTestFinished(() => node.close());
+  const relay = await StallingRelay.start(node, { isStalled });
+  return { node, relay, ...ownerOf(relay, limitMs) };
+}
+
+async function handshakeTimesOut(open: Open, changes = {}, signal?: AbortSignal): Promise<void> {
+  await expect(open({ connectTimeoutMs: short, ...changes }, signal)).rejects.toMatchObject({
+    code: 'MASTER_UNREACHABLE',
+    message: expect.stringContaining('no TLS handshake within 50 ms') as string,
+  });
+}
+
+async function roleTimesOut(open: Open, changes: Partial<RetriedEndpoint> = {}): Promise<void> {
+  const connection = await open({ commandTimeoutMs: short, ...changes });
+  await expect(connection.request('ROLE')).rejects.toMatchObject({ code: 'TIMED_OUT' });
+  expect(connection.isClosed).toBe(true);
+  connection.destroy();
+}
+
+async function works(open: Open, changes: Partial<RetriedEndpoint> = {}): Promise<Connection> {
+  const connection = await open(changes);
+  expect(await connection.request('PING')).toBe('PONG');
+  return connection;
+}
+
+describe('a slow handshake', () => {
+  it('fails each attempt after the timeout, and is not repeated', async () => {
+    const { open, relay } = await start({ isStalled: true });
+    for (let count = 0; count < 4; count++) await handshakeTimesOut(open);
+    relay.resume();
+    await works(open);
+    expect([relay.handshakes, relay.probes]).toEqual([1, 0]);
+  });
+
+  it('is given up after the limit', async () => {
+    const { open, relay } = await start({ isStalled: true, limitMs: 300 });
+    for (let count = 0; count < 8; count++) await handshakeTimesOut(open);
+    await until(() => relay.handshakes > 1);
+    await eventually(() => expect(relay.open).toBe(0));
+  });
+
+  it('ends when its attempt is cancelled, also after the timeout', async () => {
+    const { open, relay } = await start({ isStalled: true, limitMs: 600_000 });
+    const attempt = new AbortController();
+    await handshakeTimesOut(open, {}, attempt.signal);
+    await until(() => relay.open === 1);
+    attempt.abort();
+    await eventually(() => expect(relay.open).toBe(0));
+  });
+
+  it("outlasts the caller's own timeout, but not its owner", async () => {
+    const { open, relay, closing } = await start({ isStalled: true, limitMs: 600_000 });
+    for (let count = 0; count < 3; count++)
+      await expect(open({}, AbortSignal.timeout(short))).rejects.toThrow('cancelled');
+    await until(() => relay.open === 1);
+    expect(relay.handshakes).toBe(1);
+    closing.abort();
+    await eventually(() => expect(relay.open).toBe(0));
+  });
+});
+
+describe('a slow first reply', () => {
+  it('fails each attempt after the timeout, and causes no handshake and no further command', async () => {
+    const { open, relay, node } = await start();
+    node.hang('role');
+    for (let count = 0; count < 4; count++) await roleTimesOut(open);
+    node.resume();
+    await works(open);
+    expect(relay.handshakes).toBe(1);
+    expect(node.received.map(({ text }) => text)).toEqual(['ROLE', 'PING']);
+  });
+
+  it('is given up after the limit', async () => {
+    const { open, relay, node } = await start({ limitMs: 300 });
+    node.hang('role');
+    for (let count = 0; count < 9; count++) await roleTimesOut(open);
+    await until(() => relay.handshakes > 1);
+    await eventually(() => expect(relay.open).toBe(0));
+  });
+
+  it('does not pass a socket that may have logged in to an attempt without a password', async () => {
+    const { open, relay, node } = await start();
+    node.hang('role');
+    await roleTimesOut(open, { credentials: { password: 'secret' } });
+    node.resume();
+    await works(open);
+    expect(relay.handshakes).toBe(2);
+  });
+
+  it('closes a connection without TLS', async () => {
+    await using node = await startFakeNode();
+    const { open } = ownerOf(await StallingRelay.start(node, { isStalled: false }));
+    node.hang('role');
+    await roleTimesOut(open, { tls: undefined });
+    await roleTimesOut(open, { tls: undefined });
+    await eventually(() => expect([node.accepted, node.connections]).toEqual([2, 0]));
+  });
+});
+
+describe('an established connection', () => {
+  it('is closed at a timeout, because it may have been dropped', async () => {
+    const { open } = await start();
+    expect((await works(open)).outlastsTimeout).toBe(false);
+  });
+
+  it('is kept at a timeout if the server has been slow twice in a row', async () => {
+    const { open, relay, node } = await start({ isStalled: true });
+    await handshakeTimesOut(open);
+    await handshakeTimesOut(open);
+    relay.resume();
+    node.delay('ping', 600);
+    (await works(open)).release();
+    node.hang('role');
+    await roleTimesOut(open);
+    node.resume();
+    await works(open);
+    expect(relay.handshakes).toBe(1);
+  });
+});
+
+describe('a released connection', () => {
+  it('is closed if the server is quick', async () => {
+    const { open, relay } = await start();
+    (await works(open)).release();
+    await eventually(() => expect(relay.open).toBe(0));
+  });
+
+  it('serves the next attempt if the server has been slow', async () => {
+    const { open, relay } = await start({ isStalled: true });
+    await handshakeTimesOut(open);
+    await handshakeTimesOut(open);
+    relay.resume();
+    (await works(open)).release();
+    await works(open);
+    expect(relay.handshakes).toBe(1);
+  });
+
+  it('is closed if it has subscribed with RESP2, because it accepts no login', async () => {
+    await using sentinel = await startFakeSentinel({ tls: certificate, protocol: 2 });
+    const relay = await StallingRelay.start(sentinel);
+    const { open } = ownerOf(relay, 600_000);
+    await handshakeTimesOut(open);
+    await handshakeTimesOut(open);
+    relay.resume();
+    const connection = await open();
+    await connection.subscribe(['+switch-master'], () => {});
+    connection.release();
+    await eventually(() => expect(relay.open).toBe(0));
+  });
+});
+
+describe('behind a load balancer', () => {
+  const balanced = { mayBeBalanced: () => true };
+
+  it('a slow handshake is kept while new connections get no response either', async () => {
+    const { open, relay } = await start({ isStalled: true });
+    for (let count = 0; count < 4; count++) await handshakeTimesOut(open, balanced);
+    await until(() => relay.probes > 0);
+    relay.resume();
+    await works(open);
+    expect(relay.handshakes).toBe(1);
+  });
+
+  it('a handshake with a hung server is given up as soon as the address leads to a healthy one', async () => {
+    const { open, relay } = await start({ isStalled: true });
+    await handshakeTimesOut(open, balanced);
+    await until(() => relay.handshakes === 1);
+    relay.isStalled = false;
+    await works(open, balanced);
+    await until(() => relay.open === 1);
+    expect(relay.handshakes).toBe(2);
+  });
+
+  it('a quick handshake does not prove that the server behind it is alive', async () => {
+    const { open } = await start();
+    const connections = [await open(balanced), await open()];
+    expect(connections.map(({ outlastsTimeout }) => outlastsTimeout)).toEqual([false, true]);
+  });
+});
