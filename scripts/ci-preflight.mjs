@@ -5,6 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { checkChromium } from './ensure-chromium.mjs';
 import { checkRedis } from './ensure-redis.mjs';
 import { chooseServer } from './matrix/servers.mjs';
+import { onPath } from './on-path.mjs';
 
 /** Runs the program, because some systems have one of the same name that takes other options. */
 const program =
@@ -16,14 +17,18 @@ const program =
 const timeout = program('`timeout` from GNU coreutils', 'timeout', '--kill-after=30', '30', 'true');
 const script = program('`script` from util-linux', 'script', '--version');
 const git = program('`git`', 'git', '--version');
+const openssl = program('`openssl`', 'openssl', 'version');
+const ps = program('`ps`', 'ps', '-A');
+/** As root, `tests` installs fish with apt-get, which depends on `ps`. */
+const psUnlessInstalled = () => (process.getuid?.() === 0 && onPath('apt-get')) || ps();
 const redis8 = () => chooseServer('redis-8');
 const valkey9 = () => chooseServer('valkey-9');
 
 const NEEDS = {
   static: [timeout],
-  tests: [timeout, git, checkRedis],
+  tests: [timeout, git, psUnlessInstalled, openssl, checkRedis],
   faults: [timeout, checkRedis, redis8, valkey9, checkChromium],
-  packaging: [timeout, git, checkRedis, redis8, script],
+  packaging: [timeout, git, ps, checkRedis, redis8, script],
 };
 
 for (const check of new Set(process.argv.slice(2).flatMap((group) => NEEDS[group]))) {

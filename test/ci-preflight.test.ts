@@ -7,7 +7,13 @@ import { ScriptsCopy } from './scripts-copy.ts';
 /** Shell scripts that stand in for a machine's programs. */
 type Programs = Readonly<Record<string, string | undefined>>;
 
-const basics: Programs = { timeout: 'case $1 in --*) shift; esac; shift; "$@"', git: '', script: '' };
+const basics: Programs = {
+  timeout: 'case $1 in --*) shift; esac; shift; "$@"',
+  git: '',
+  script: '',
+  ps: '',
+  openssl: '',
+};
 const debian: Programs = { ...basics, 'apt-get': 'echo Debian http://mirror.invalid/debian', sudo: '' };
 const ubuntu: Programs = {
   ...debian,
@@ -52,6 +58,7 @@ test.each<[string, string, Programs, number?]>([
     { ...ubuntu, sudo: undefined, script: undefined },
   ],
   ['packaging', 'on Debian without sudo', { ...debian, sudo: undefined }],
+  ['tests', 'as root on Debian without ps', { ...debian, ps: undefined }, 0],
   ['static', 'with only timeout', { timeout: basics['timeout'] }],
 ])('`.ci/run %s` starts %s', (groups, _, programs, uid) => {
   expect(runCi(groups, programs, uid)).toMatchObject({ status: 9, stderr: 'started\n' });
@@ -64,6 +71,9 @@ test.each<[string, string, Programs, RegExp]>([
   ['faults', 'if it cannot install Chromium', { ...debian, sudo: undefined }, /^Chromium .* CHROMIUM_PATH/],
   ['tests', 'if it cannot install a server', basics, /^redis-server .* REDIS_SERVER/],
   ['tests', 'without git', { ...debian, git: undefined }, /^`git` .* PATH/],
+  ['tests', 'without ps', { ...debian, ps: undefined }, /^`ps` .* PATH/],
+  ['packaging', 'without ps', { ...debian, ps: undefined }, /^`ps` .* PATH/],
+  ['tests', 'without openssl', { ...debian, openssl: undefined }, /^`openssl` .* PATH/],
   ['static', 'without timeout', {}, /^`timeout` from GNU coreutils .* PATH/],
   ['packaging', 'with another script', { ...debian, script: 'exit 1' }, /^`script` from util-linux .* PATH/],
 ])('`.ci/run %s` fails before its first step %s', (groups, _, programs, expected) => {
