@@ -149,14 +149,42 @@ describe('an established connection', () => {
     const { open, relay, node } = await start({ isStalled: true });
     await handshakeTimesOut(open);
     await handshakeTimesOut(open);
-    relay.resume();
     node.delay('ping', 600);
+    relay.resume();
     (await works(open)).release();
     node.hang('role');
     await roleTimesOut(open);
     node.resume();
     await works(open);
     expect(relay.handshakes).toBe(1);
+  });
+});
+
+describe('a connection that is dropped is closed at the first timeout', () => {
+  it('after its handshake has completed between two attempts', async () => {
+    const { open, relay, node } = await start({ isStalled: true });
+    await handshakeTimesOut(open);
+    await handshakeTimesOut(open);
+    relay.resume();
+    await until(() => node.received.length > 0);
+    await eventually(async () => {
+      const connection = await open();
+      const { outlastsTimeout } = connection;
+      connection.release();
+      expect(outlastsTimeout).toBe(false);
+    });
+    expect(relay.handshakes).toBe(1);
+  });
+
+  it('after two stalls with a quick reply between them', async () => {
+    const { open, node } = await start();
+    // A reply counts as slow after the connect timeout.
+    const connection = await eventually(() => works(open, { connectTimeoutMs: 500 }));
+    for (const delayMs of [0, 600, 0, 600]) {
+      node.delay('ping', delayMs);
+      await connection.request('PING');
+    }
+    expect(connection.outlastsTimeout).toBe(false);
   });
 });
 
@@ -211,6 +239,34 @@ describe('behind a load balancer', () => {
     await works(open, balanced);
     await until(() => relay.open === 1);
     expect(relay.handshakes).toBe(2);
+  });
+
+  it('a handshake is repeated after that, because the probe may have had the turn of the healthy server', async () => {
+    const { open, relay } = await start({ isStalled: true });
+    await handshakeTimesOut(open, balanced);
+    await until(() => relay.handshakes === 1);
+    relay.isStalled = false;
+    await works(open, balanced);
+    relay.isStalled = true;
+    await handshakeTimesOut(open, balanced);
+    await until(() => relay.handshakes === 3);
+    await eventually(() => expect(relay.open).toBe(1));
+  });
+
+  it('the socket of a caller that has given up serves nobody else once it is ready', async () => {
+    const { open, relay, node } = await start({ isStalled: true });
+    await expect(open(balanced, AbortSignal.timeout(short))).rejects.toThrow('cancelled');
+    relay.resume();
+    await until(() => node.received.length > 0);
+    await works(open, balanced);
+    expect(relay.handshakes).toBe(2);
+  });
+
+  it('the pending handshake of a caller that has given up serves the next one', async () => {
+    const { open, relay } = await start({ isStalled: true });
+    for (let count = 0; count < 3; count++)
+      await expect(open(balanced, AbortSignal.timeout(short))).rejects.toThrow('cancelled');
+    await eventually(() => expect([relay.handshakes, relay.open]).toEqual([1, 1]));
   });
 
   it('a quick handshake does not prove that the server behind it is alive', async () => {

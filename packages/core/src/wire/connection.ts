@@ -66,8 +66,9 @@ export class Connection {
     this.peer = socket.remoteAddress && `${socket.remoteAddress} ${socket.remotePort}`;
     this.#resp = resp;
     this.#slowConnections = endpoint.tls && endpoint.slowConnections;
+    const key = addressKey(endpoint.address);
     resp.listener = {
-      replied: () => endpoint.replied.add(addressKey(endpoint.address)),
+      replied: () => endpoint.replied.add(key),
       message: (channel, payload) => this.#onMessage?.(channel, payload),
       invalid: (cause) => this.destroy(this.#invalidReplyError(cause)),
       lost: (cause) => this.#finish(this.#connectionLostError(cause)),

@@ -20,7 +20,7 @@ export interface Request {
 
 /** Receives the events of a {@link RespSocket}. */
 export interface RespListener {
-  /** The first valid data has arrived. */
+  /** Valid data has arrived. */
   replied(): void;
   message(channel: string, payload: string): void;
   invalid(cause: Error): void;
@@ -75,14 +75,14 @@ export class RespSocket {
   }
 
   send(request: Request): void {
-    if (this.#sent[0]?.isRejected) return void this.#unsent.push(request);
-    this.#sent.push({ request, sentAt: now(), replies: [], isRejected: false });
-    this.#expectsMessages ||= request.endsOnError;
-    if (request.isCorked) {
-      this.socket.cork();
-      nextTick(() => this.socket.uncork());
-    }
-    this.socket.write(encodePipeline(request.commands));
+    if (this.#sent[0]?.isRejected) this.#unsent.push(request);
+    else this.#write(request, false);
+  }
+
+  /** Sends `PING`, and discards the reply. */
+  ping(): void {
+    const request = { commands: [['PING']], expected: 1, endsOnError: false, isCorked: false };
+    this.#write({ ...request, resolve: ignore, reject: ignore }, true);
   }
 
   rejectAll(error: Error): void {
@@ -104,11 +104,21 @@ export class RespSocket {
     return this.socket.off('data', this.#onData).off('close', this.#onClose).off('error', this.#onError);
   }
 
+  #write(request: Request, isRejected: boolean): void {
+    this.#sent.push({ request, sentAt: now(), replies: [], isRejected });
+    this.#expectsMessages ||= request.endsOnError;
+    if (request.isCorked) {
+      this.socket.cork();
+      nextTick(() => this.socket.uncork());
+    }
+    this.socket.write(encodePipeline(request.commands));
+  }
+
   readonly #onData = (chunk: Buffer): void => {
     this.lastByteAt = now();
     try {
       this.#decoder.write(chunk);
-      if (!this.hasReceivedData) this.listener?.replied();
+      this.listener?.replied();
       this.hasReceivedData = true;
     } catch (cause) {
       this.listener?.invalid(cause as Error);
@@ -131,8 +141,9 @@ export class RespSocket {
   #handleReply(reply: Reply): void {
     if (this.#expectsMessages && isMessage(reply))
       return this.#handlePush({ kind: reply[0], items: reply.slice(1) });
-    this.refusal = this.#replyCount++ === 0 && reply instanceof ReplyError ? reply : undefined;
     const first = this.#sent[0];
+    const isFirstReply = this.#replyCount++ === 0 && !first?.isRejected;
+    this.refusal = isFirstReply && reply instanceof ReplyError ? reply : undefined;
     if (first === undefined) throw new Error('a reply arrived with no command pending');
     const { request, replies } = first;
     replies.push(reply);
@@ -144,6 +155,8 @@ export class RespSocket {
     else for (const unsent of this.#unsent.splice(0)) this.send(unsent);
   }
 }
+
+function ignore(): void {}
 
 /** With RESP2, pub/sub messages and confirmations arrive as ordinary array replies. */
 function isMessage(reply: Reply): reply is ['message' | 'subscribe', ...Reply[]] {

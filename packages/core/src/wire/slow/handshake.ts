@@ -32,6 +32,10 @@ export class Handshake {
     return this.#hasFailed || this.#dialing.signal.aborted || this.#socket?.isClosed === true;
   }
 
+  get isDone(): boolean {
+    return this.#socket !== undefined;
+  }
+
   get hasTimedOut(): boolean {
     return this.#timeout !== undefined;
   }

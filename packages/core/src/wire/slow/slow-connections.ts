@@ -28,10 +28,16 @@ export interface ConnectionRequest {
 
 interface Entry {
   readonly key: string;
-  readonly hasPassword: boolean;
+  readonly request: ConnectionRequest;
   readonly connection: Handshake | RespSocket;
   readonly remove: () => void;
 }
+
+/**
+ * Once a probe has shown a hung server behind an address, handshakes are repeated for this many timeouts. Otherwise a
+ * round-robin balancer could send each probe to the healthy server, and each handshake to the hung one.
+ */
+const repeatedAttempts = 5;
 
 /** Keeps the TLS connections of one owner, such as a monitor, open between its attempts while a server is slow. */
 export class SlowConnections {
@@ -40,6 +46,8 @@ export class SlowConnections {
   readonly #awaited = new Map<Handshake, string>();
   /** By address key. */
   readonly #slowness = new Map<string, Slowness>();
+  /** By address key; see {@link repeatedAttempts}. */
+  readonly #repeatsUntil = new Map<string, number>();
   readonly #closing: AbortSignal;
   readonly #maxWaitMs: number;
 
@@ -76,7 +84,8 @@ export class SlowConnections {
   }
 
   /** Keeps a connection until the next attempt takes it, its request is cancelled, or the limit has passed. */
-  keep(connection: Handshake | RespSocket, { endpoint, hasPassword, signal }: ConnectionRequest): void {
+  keep(connection: Handshake | RespSocket, request: ConnectionRequest): void {
+    const { endpoint, signal } = request;
     const isCancelled = (): boolean => signal.aborted && !hasStoppedWaiting(signal);
     const leftMs = this.#maxWaitMs - (connection instanceof Handshake ? now() - connection.startedAt : 0);
     if (connection.isClosed || leftMs <= 0 || isCancelled() || this.#closing.aborted)
@@ -88,7 +97,7 @@ export class SlowConnections {
       signal.removeEventListener('abort', onAbort);
       this.#entries.delete(entry);
     };
-    const entry: Entry = { key: addressKey(endpoint.address), hasPassword, connection, remove };
+    const entry: Entry = { key: addressKey(endpoint.address), request, connection, remove };
     signal.addEventListener('abort', onAbort);
     this.#entries.add(entry);
   }
@@ -100,11 +109,11 @@ export class SlowConnections {
     for (const [handshake, to] of this.#awaited) if (to === key && handshake.hasTimedOut) handshake.destroy();
   }
 
-  #take({ endpoint, hasPassword }: ConnectionRequest): Handshake | RespSocket | undefined {
-    const key = addressKey(endpoint.address);
+  #take(request: ConnectionRequest): Handshake | RespSocket | undefined {
+    const key = addressKey(request.endpoint.address);
     for (const entry of this.#entries) {
       if (entry.connection.isClosed) destroy(entry);
-      else if (entry.key === key && entry.hasPassword === hasPassword) {
+      else if (entry.key === key && mayContinue(entry, request)) {
         entry.remove();
         return entry.connection;
       }
@@ -114,33 +123,50 @@ export class SlowConnections {
 
   #startHandshake(endpoint: Endpoint): Handshake {
     const handshake = new Handshake(endpoint, (socket) => {
-      this.#recordIfSlow(endpoint, handshake.startedAt);
-      socket.onReply = (sentAt) => this.#recordIfSlow(endpoint, sentAt);
+      this.#recordWait(endpoint, handshake.startedAt);
+      socket.onReply = (sentAt) => this.#recordWait(endpoint, sentAt);
+      // Until its first reply, a dropped connection looks like a slow one. So that reply must not wait for the next attempt.
+      if (!this.#awaited.has(handshake)) socket.ping();
     });
     return handshake;
   }
 
   async #await(handshake: Handshake, request: ConnectionRequest): Promise<RespSocket | undefined> {
-    this.#awaited.set(handshake, addressKey(request.endpoint.address));
+    const { endpoint, signal } = request;
+    const key = addressKey(endpoint.address);
+    this.#awaited.set(handshake, key);
     try {
-      return await handshake.wait(request.endpoint, request.signal);
+      const socket = await handshake.wait(endpoint, signal);
+      if (!socket) this.#repeatsUntil.set(key, now() + repeatedAttempts * endpoint.connectTimeoutMs);
+      return socket;
     } catch (error) {
-      this.keep(handshake, request);
+      if (now() < (this.#repeatsUntil.get(key) ?? 0)) handshake.destroy();
+      else this.keep(handshake, request);
       throw error;
     } finally {
       this.#awaited.delete(handshake);
     }
   }
 
-  /** After half of the command timeout, a monitor's check for a dead connection already causes a handshake. */
-  #recordIfSlow({ address, connectTimeoutMs, commandTimeoutMs }: Endpoint, startedAt: number): void {
+  /** A wait is slow from half of the command timeout on, because a monitor then checks for a dead connection. */
+  #recordWait({ address, connectTimeoutMs, commandTimeoutMs }: Endpoint, startedAt: number): void {
     const endedAt = now();
-    if (endedAt - startedAt < Math.min(connectTimeoutMs, commandTimeoutMs / 2)) return;
-    for (const [key, slowness] of this.#slowness)
-      if (endedAt - slowness.endedAt > this.#maxWaitMs) this.#slowness.delete(key);
     const key = addressKey(address);
-    this.#slowness.set(key, recordDelay(this.#slowness.get(key), startedAt, endedAt));
+    const last = this.#slowness.get(key);
+    if (endedAt - startedAt >= Math.min(connectTimeoutMs, commandTimeoutMs / 2))
+      this.#slowness.set(key, recordDelay(last, startedAt, endedAt));
+    else if (last) this.#slowness.set(key, { ...last, hasRecovered: true });
   }
+}
+
+/**
+ * Behind a load balancer, the socket of a caller that has given up may lead to a former master by now. A probe can rule
+ * that out only while the handshake is pending.
+ */
+function mayContinue({ request: earlier, connection }: Entry, request: ConnectionRequest): boolean {
+  if (earlier.hasPassword !== request.hasPassword) return false;
+  if (earlier.signal === request.signal || !request.endpoint.mayBeBalanced?.()) return true;
+  return earlier.signal.aborted && connection instanceof Handshake && !connection.isDone;
 }
 
 function destroy({ connection, remove }: Entry): void {

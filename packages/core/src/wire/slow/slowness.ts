@@ -1,6 +1,7 @@
 /*
  * A reply that does not arrive may be slow, or its connection may have been dropped, which only a new connection can show.
- * So an established connection is given more time only after the server has been slow twice in a row.
+ * So an established connection is given more time only after the server has been slow twice in a row, without a quick reply
+ * in between. A queue of handshakes does that, and a stall does not.
  */
 
 /** The longest wait for one handshake or reply, unless the timeout options are higher. */
@@ -14,12 +15,15 @@ export interface Slowness {
   readonly endedAt: number;
   /** How long the next replies may take. */
   readonly nextWaitMs: number;
+  /** Whether a quick reply has followed. */
+  readonly hasRecovered?: true;
 }
 
 /** Records a handshake or reply that was completed late. */
 export function recordDelay(last: Slowness | undefined, startedAt: number, endedAt: number): Slowness {
   // Commands that were in flight together have seen the same delay.
-  const isRepeated = isSlowAt(last, startedAt) && (startedAt >= last.endedAt || last.nextWaitMs > 0);
+  const isRepeated =
+    isSlowAt(last, startedAt) && (last.nextWaitMs > 0 || (startedAt >= last.endedAt && !last.hasRecovered));
   const nextWaitMs = isRepeated ? Math.max(2 * (endedAt - startedAt), last.nextWaitMs) : 0;
   return { endedAt, nextWaitMs: Math.min(nextWaitMs, maxWaitMs) };
 }
