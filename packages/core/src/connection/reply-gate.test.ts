@@ -123,6 +123,23 @@ test.each([
   await expect.poll(() => onResult.mock.calls).toEqual([[isConfirmed]]);
 });
 
+test('after two failovers back to the same master, results are unsafe until the hold has ended', async () => {
+  const resolver = createResolver();
+  const gate = new ResultGate(resolver, master, () => false);
+  const check = (): Promise<boolean> => new Promise((resolve) => gate.check(resolve));
+  const update = (phase: string, changes: object): void => {
+    Object.assign(resolver, { topology: { master, phase, configEpoch: 3 }, ...changes });
+    for (const listener of resolver.listeners) listener();
+  };
+  Object.assign(resolver, { safeUntil: -Infinity, confirmUntil: Infinity });
+  const first = check();
+  update('holding', {});
+  const second = check();
+  update('following', { safeUntil: Infinity, confirmUntil: -Infinity });
+  expect([await first, await second, await check()]).toEqual([false, false, true]);
+  expect(resolver.listeners.size).toBe(0);
+});
+
 test.each([
   ['the offsets', 2, true],
   ['too low an offset', 1, false],

@@ -58,6 +58,8 @@ export class ResultGate {
       this.#pending.shift();
       next.decide(isSafe);
     }
+    // Results that are read later in this hold were also sent before those failovers.
+    if (wasReplaced && this.#resolver.topology.phase === 'holding') return;
     this.#configEpoch = Infinity;
     this.#stopListening?.();
     this.#stopListening = undefined;
