@@ -99,7 +99,7 @@ export function renameOptionsInError(error: Error, optionNames: Readonly<Record<
       Object.hasOwn(optionNames, option) ? `${optionNames[option]}` : option,
     )
     // The advice for a missing password offers the client's options or the resolver's, which may now have the same names.
-    .replace(/(`\w+` and `\w+`) of the client, or \1/g, '$1 of the client');
+    .replace(/(`[\w.]+` and `[\w.]+`) of the client, or \1/g, '$1 of the client');
   if (message === error.message) return error;
   const { code, cause, permanent } = error;
   return new SwitchmasterError(code, message, { permanent, ...(cause !== undefined && { cause }) });

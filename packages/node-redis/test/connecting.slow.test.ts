@@ -41,6 +41,21 @@ describe.each(libraries)('%s: connect() without an error listener', (_, library)
   });
 });
 
+describe.each(['import', 'preload hook'] as const)('%s: createSentinel() without a password', (kind) => {
+  test.each(['sentinel', 'node'])('names only its own options for a %s', async (server) => {
+    await using master = await startFakeNode({ password: 'secret' });
+    await using sentinel = await startFakeSentinel({
+      master,
+      ...(server === 'sentinel' && { password: 'secret' }),
+    });
+    const options = { name: 'mymaster', sentinelRootNodes: [sentinel], maxCommandRediscovers: 0 };
+    const client = creators(redis)[kind](options);
+    onTestFinished(() => client.destroy());
+    const names = `\`${server}ClientOptions.username\` and \`${server}ClientOptions.password\``;
+    await expect(client.connect()).rejects.toThrow(`Check ${names} of the client: no password is set.`);
+  });
+});
+
 describe.each(libraries)('%s: connect() with an error listener', (_, library) => {
   test.each([
     ['NAME_UNKNOWN', { name: 'other' }],

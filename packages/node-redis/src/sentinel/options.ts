@@ -56,7 +56,11 @@ export interface SentinelConfig {
 export const optionNames: Readonly<Record<string, string>> = {
   sentinels: 'sentinelRootNodes',
   mapAddress: 'nodeAddressMap',
+  'node.username': 'nodeClientOptions.username',
+  'node.password': 'nodeClientOptions.password',
   'node.tls': 'nodeClientOptions.socket.tls',
+  'sentinel.username': 'sentinelClientOptions.username',
+  'sentinel.password': 'sentinelClientOptions.password',
   'sentinel.tls': 'sentinelClientOptions.socket.tls',
 };
 
