@@ -1,11 +1,13 @@
-// node scripts/ci-preflight.mjs GROUP…: fails unless this machine has, or can install, what these groups of .ci/run need.
-// It downloads nothing, so that it is quick.
+// node scripts/ci-preflight.mjs [--against-release] GROUP…: fails unless this machine has, or can install, what these
+// groups of .ci/run need. It downloads nothing, so that it is quick.
 
 import { spawnSync } from 'node:child_process';
 import { checkChromium } from './ensure-chromium.mjs';
 import { checkRedis } from './ensure-redis.mjs';
 import { chooseServer } from './matrix/servers.mjs';
 import { onPath } from './on-path.mjs';
+
+const selected = process.argv.slice(2);
 
 /** Runs the program, because some systems have one of the same name that takes other options. */
 const program =
@@ -18,20 +20,21 @@ const timeout = program('`timeout` from GNU coreutils', 'timeout', '--kill-after
 const script = program('`script` from util-linux', 'script', '--version');
 const git = program('`git`', 'git', '--version');
 const openssl = program('`openssl`', 'openssl', 'version');
-const ps = program('`ps`', 'ps', '-A');
-/** As root, `tests` installs fish with apt-get, which depends on `ps`. */
-const psUnlessInstalled = () => (process.getuid?.() === 0 && onPath('apt-get')) || ps();
+/** As root, `tests` installs fish with apt-get, which depends on `ps`. It runs before `packaging`. */
+const installsPs = selected.includes('tests') && process.getuid?.() === 0 && onPath('apt-get');
+const ps = installsPs ? () => {} : program('`ps`', 'ps', '-A');
 const redis8 = () => chooseServer('redis-8');
 const valkey9 = () => chooseServer('valkey-9');
 
 const NEEDS = {
   static: [timeout],
-  tests: [timeout, git, psUnlessInstalled, openssl, checkRedis],
+  tests: [timeout, git, ps, openssl, checkRedis],
   faults: [timeout, checkRedis, redis8, valkey9, checkChromium],
   packaging: [timeout, git, ps, checkRedis, redis8, script],
+  '--against-release': [git],
 };
 
-for (const check of new Set(process.argv.slice(2).flatMap((group) => NEEDS[group]))) {
+for (const check of new Set(selected.flatMap((name) => NEEDS[name]))) {
   try {
     check();
   } catch ({ message }) {

@@ -59,25 +59,28 @@ test.each<[string, string, Programs, number?]>([
   ],
   ['packaging', 'on Debian without sudo', { ...debian, sudo: undefined }],
   ['tests', 'as root on Debian without ps', { ...debian, ps: undefined }, 0],
+  [all, 'as root on Debian without ps', { ...debian, ps: undefined }, 0],
   ['static', 'with only timeout', { timeout: basics['timeout'] }],
 ])('`.ci/run %s` starts %s', (groups, _, programs, uid) => {
   expect(runCi(groups, programs, uid)).toMatchObject({ status: 9, stderr: 'started\n' });
 });
 
-test.each<[string, string, Programs, RegExp]>([
+test.each<[string, string, Programs, RegExp, number?]>([
   [all, 'on Ubuntu without micromamba', ubuntu, /^redis-8 needs micromamba.*\nvalkey-9 needs micromamba/],
   ['--all', 'on Ubuntu without micromamba', ubuntu, /^redis-8 needs micromamba/],
   ['packaging', 'on Ubuntu without micromamba', ubuntu, /^redis-8 needs micromamba/],
   ['faults', 'if it cannot install Chromium', { ...debian, sudo: undefined }, /^Chromium .* CHROMIUM_PATH/],
   ['tests', 'if it cannot install a server', basics, /^redis-server .* REDIS_SERVER/],
   ['tests', 'without git', { ...debian, git: undefined }, /^`git` .* PATH/],
+  ['--against-release faults', 'without git', { ...debian, git: undefined }, /^`git` .* PATH/],
   ['tests', 'without ps', { ...debian, ps: undefined }, /^`ps` .* PATH/],
   ['packaging', 'without ps', { ...debian, ps: undefined }, /^`ps` .* PATH/],
+  ['packaging', 'as root without ps', { ...debian, ps: undefined }, /^`ps` .* PATH/, 0],
   ['tests', 'without openssl', { ...debian, openssl: undefined }, /^`openssl` .* PATH/],
   ['static', 'without timeout', {}, /^`timeout` from GNU coreutils .* PATH/],
   ['packaging', 'with another script', { ...debian, script: 'exit 1' }, /^`script` from util-linux .* PATH/],
-])('`.ci/run %s` fails before its first step %s', (groups, _, programs, expected) => {
-  const { status, stdout, stderr } = runCi(groups, programs);
+])('`.ci/run %s` fails before its first step %s', (groups, _, programs, expected, uid) => {
+  const { status, stdout, stderr } = runCi(groups, programs, uid);
   expect(stderr).toMatch(expected);
   expect(stderr).toMatch(/push and wait for the workflow `ci`.*\n$/);
   expect([status, stdout]).toEqual([1, '\nfailed: preflight\n0 passed, 1 failed\n']);
