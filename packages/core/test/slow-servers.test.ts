@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { eventually, selfSignedCertificate, until, type Address } from '@switchmaster/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -232,6 +233,63 @@ describe("a client's connection", () => {
     const second = await resolver.connect(within(20_000));
     for (const socket of [first, second]) socket.destroy();
     expect([addressOf(second), relay.handshakes]).toEqual([addressOnly(fakes.replica), 2]);
+  });
+});
+
+describe('a client gets the reply to its own first command', () => {
+  const giveUp = (client: AbortController): void =>
+    client.abort(new DOMException('The timeout expired.', 'TimeoutError'));
+
+  /** Completes a handshake that no attempt is waiting for. The `PING` that follows it stays in flight for a while. */
+  async function resumeWithSlowPing(relay: StallingRelay, { master }: Fakes): Promise<void> {
+    const known = new Set(master.received.map(({ connection }) => connection));
+    master.delay('ping', 500);
+    relay.resume();
+    await until(() =>
+      master.received.some(({ connection, text }) => text === 'PING' && !known.has(connection)),
+    );
+    master.delay('ping', 0);
+  }
+
+  async function firstReply(socket: Socket, { master }: Fakes): Promise<string> {
+    master.reply('echo', '+own\r\n');
+    return await sendCommand(socket, '*1\r\n$4\r\nECHO').finally(() => socket.destroy());
+  }
+
+  it('on an anonymous connection', async () => {
+    const fakes = await startTlsFakes({ node: { tls: certificate, password: 'secret' } });
+    const node = { tls, password: 'secret' };
+    const { relay, resolver } = await through(fakes, fakes.master, { isStalled: false, node });
+    await resolver.master(within(20_000));
+    Object.assign(relay, { isStalled: true, handshakes: 0 });
+    const client = new AbortController();
+    const connecting = resolver.connect({ anonymous: true, signal: client.signal });
+    await until(() => relay.handshakes === 1);
+    relay.resume();
+    relay.isStalled = true;
+    await until(() => relay.handshakes === 2);
+    giveUp(client);
+    await expect(connecting).rejects.toThrow('timed out');
+    await resumeWithSlowPing(relay, fakes);
+    const socket = await resolver.connect({ ...within(20_000), anonymous: true });
+    expect(await firstReply(socket, fakes)).toBe('+own');
+  });
+
+  it('if the node denies every command of the role check', async () => {
+    const fakes = await startTlsFakes();
+    for (const command of ['role', 'info', 'hello', 'ping'])
+      fakes.master.reply(command, '-NOPERM denied\r\n');
+    const { relay, resolver } = await through(fakes, fakes.master, { isStalled: false });
+    resolver.on('restricted', () => {});
+    (await resolver.connect(within(20_000))).destroy();
+    Object.assign(relay, { isStalled: true, handshakes: 0 });
+    const client = new AbortController();
+    const connecting = resolver.connect({ signal: client.signal });
+    await until(() => relay.handshakes === 1);
+    giveUp(client);
+    await expect(connecting).rejects.toThrow('timed out');
+    await resumeWithSlowPing(relay, fakes);
+    expect(await firstReply(await resolver.connect(within(20_000)), fakes)).toBe('+own');
   });
 });
 

@@ -15,6 +15,7 @@ export async function withoutLogin(
       { ...context.endpoint(checked.address), credentials: {} },
       signal,
     );
+    await connection.skipEarlierReplies();
     if (connection.peer === peer) return { ...checked, connection };
     // The host name has resolved to another server this time.
     connection.destroy();

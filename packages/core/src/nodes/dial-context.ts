@@ -73,7 +73,10 @@ export async function dialAndCheckRole(
   let connection: Connection | undefined;
   try {
     connection = await openNodeForQuery(endpoint, signal);
-    return { connection, address, role: await query(connection, endpoint) };
+    const role = await query(connection, endpoint);
+    // The query sends nothing if the node has denied all of its commands.
+    await connection.skipEarlierReplies();
+    return { connection, address, role };
   } catch (error) {
     connection?.destroy();
     return { error: nodeFailure(error, endpoint) };

@@ -230,7 +230,15 @@ export class Connection {
     return this.#closedBy !== undefined || this.#resp.isClosed;
   }
 
-  /** Removes this object's listeners from the socket and passes ownership to the caller. */
+  /** Waits for the replies that an earlier attempt has left in flight on this socket. Any other request does that too. */
+  async skipEarlierReplies(): Promise<void> {
+    if (this.#resp.awaitsReplySince !== undefined) await this.requestAll([['PING']]);
+  }
+
+  /**
+   * Removes this object's listeners from the socket and passes ownership to the caller. No reply may be in flight, or the
+   * caller would take it for the reply to its first command; see {@link skipEarlierReplies}.
+   */
   detach(): Socket {
     this.#signal.removeEventListener('abort', this.#onAbort);
     this.#closedBy = detached;
