@@ -74,6 +74,14 @@ describe('a slow handshake', () => {
     expect([relay.handshakes, relay.probes]).toEqual([1, 0]);
   });
 
+  it('serves another user, because it has not logged in', async () => {
+    const { open, relay } = await start({ isStalled: true });
+    await handshakeTimesOut(open, { credentials: { username: 'first', password: 'secret' } });
+    relay.resume();
+    await works(open, { credentials: { username: 'second', password: 'secret' } });
+    expect(relay.handshakes).toBe(1);
+  });
+
   it('is given up after the limit', async () => {
     const { open, relay } = await start({ isStalled: true, limitMs: 300 });
     for (let count = 0; count < 8; count++) await handshakeTimesOut(open);
@@ -126,6 +134,15 @@ describe('a slow first reply', () => {
     await roleTimesOut(open, { credentials: { password: 'secret' } });
     node.resume();
     await works(open);
+    expect(relay.handshakes).toBe(2);
+  });
+
+  it("does not pass a socket that may have logged in to another user's attempt", async () => {
+    const { open, relay, node } = await start();
+    node.hang('role');
+    await roleTimesOut(open, { credentials: { username: 'admin', password: 'secret' } });
+    node.resume();
+    await works(open, { credentials: { password: 'unused' } });
     expect(relay.handshakes).toBe(2);
   });
 

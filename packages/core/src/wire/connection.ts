@@ -14,7 +14,7 @@ import { handshakeError, restriction, warnPasswordUnused } from './handshake-err
 import { redactDecoderError, redactServerText } from './redact.ts';
 import { isSentinelUser, recordSentinelUser } from '../auth/sentinel-users.ts';
 import { ReplyError, type Reply } from './resp/reply.ts';
-import type { RetriedEndpoint, SlowConnections } from './slow/slow-connections.ts';
+import { requestOf, type RetriedEndpoint, type SlowConnections } from './slow/slow-connections.ts';
 
 /** Shared, because capturing a stack trace would add to the cost of every client's connection. */
 const detached = new SwitchmasterError('CLOSED', 'The socket was detached from this connection.');
@@ -42,11 +42,10 @@ export class Connection {
   /** Gets the current credentials and connects, without authenticating. `signal` closes the connection at any time. */
   static async open(endpoint: RetriedEndpoint, signal: AbortSignal): Promise<Connection> {
     const credentials = await currentCredentials(endpoint.credentials, endpoint.credentialsTimeoutMs, signal);
-    const hasPassword = credentials.password !== undefined;
     const connect = async (target: RetriedEndpoint): Promise<Connection> => {
       const resp =
         target.tls && target.slowConnections
-          ? await target.slowConnections.open({ endpoint: target, hasPassword, signal })
+          ? await target.slowConnections.open(requestOf(target, credentials, signal))
           : new RespSocket(await dial(target, signal), target.replyLimits);
       return new Connection(target, credentials, resp, signal);
     };
@@ -289,8 +288,7 @@ export class Connection {
   #passSocketOn(): void {
     this.#isKept = true;
     this.#resp.listener = undefined;
-    const request = { endpoint: this.#endpoint, hasPassword: this.hasPassword, signal: this.#signal };
-    this.#slowConnections?.keep(this.#resp, request);
+    this.#slowConnections?.keep(this.#resp, requestOf(this.#endpoint, this.#credentials, this.#signal));
   }
 
   #closedLocally(): Error {

@@ -1,4 +1,5 @@
 import { addressKey, type NodeAddress } from '../../address.ts';
+import type { StaticCredentials } from '../../auth/credentials.ts';
 import { after, now } from '../../clock.ts';
 import { hasStoppedWaiting } from '../../waiters.ts';
 import type { Endpoint } from '../dial.ts';
@@ -23,7 +24,17 @@ export interface ConnectionRequest {
   readonly endpoint: Endpoint;
   /** A socket that may have logged in must not serve an attempt without a password. */
   readonly hasPassword: boolean;
+  /** Nor may it serve another user, because it stays logged in if the server does not need that user's password. */
+  readonly username: string | undefined;
   readonly signal: AbortSignal;
+}
+
+export function requestOf(
+  endpoint: Endpoint,
+  { username, password }: StaticCredentials,
+  signal: AbortSignal,
+): ConnectionRequest {
+  return { endpoint, hasPassword: password !== undefined, username, signal };
 }
 
 interface Entry {
@@ -165,6 +176,7 @@ export class SlowConnections {
  */
 function mayContinue({ request: earlier, connection }: Entry, request: ConnectionRequest): boolean {
   if (earlier.hasPassword !== request.hasPassword) return false;
+  if (earlier.username !== request.username && connection instanceof RespSocket) return false;
   if (earlier.signal === request.signal || !request.endpoint.mayBeBalanced?.()) return true;
   return earlier.signal.aborted && connection instanceof Handshake && !connection.isDone;
 }
