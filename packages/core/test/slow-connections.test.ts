@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import {
   eventually,
   selfSignedCertificate,
@@ -146,6 +147,13 @@ describe('a slow first reply', () => {
     expect(relay.handshakes).toBe(2);
   });
 
+  it('causes no probe if the address leads to one server', async () => {
+    const { open, relay, node } = await start();
+    node.hang('role');
+    await roleTimesOut(open, { commandTimeoutMs: 400 });
+    expect(relay.probes).toBe(0);
+  });
+
   it('closes a connection without TLS', async () => {
     await using node = await startFakeNode();
     const { open } = ownerOf(await StallingRelay.start(node, { isStalled: false }));
@@ -284,6 +292,46 @@ describe('behind a load balancer', () => {
     for (let count = 0; count < 3; count++)
       await expect(open(balanced, AbortSignal.timeout(short))).rejects.toThrow('cancelled');
     await eventually(() => expect([relay.handshakes, relay.open]).toEqual([1, 1]));
+  });
+
+  /** Long enough for a probe and the time after it. */
+  const patient = { ...balanced, commandTimeoutMs: 800 };
+
+  async function afterSlowHandshake(open: Open, relay: StallingRelay): Promise<Connection> {
+    const opening = open(patient);
+    await until(() => relay.handshakes === 1);
+    await setTimeout(patient.commandTimeoutMs / 2 + short);
+    relay.resume();
+    return await opening;
+  }
+
+  it('a late reply is awaited while new connections get no response, with one probe for all requests', async () => {
+    const { open, relay, node } = await start({ isStalled: true });
+    node.hang('role');
+    const connection = await afterSlowHandshake(open, relay);
+    relay.isStalled = true;
+    await Promise.allSettled([connection.request('ROLE'), connection.request('PING')]);
+    expect(relay.probes).toBeLessThan(2);
+    node.resume();
+    await works(open);
+    expect(relay.handshakes).toBe(1);
+  });
+
+  it('a late reply is given up if a new connection responds sooner', async () => {
+    const { open, relay, node } = await start({ isStalled: true });
+    node.hang('role');
+    const connection = await afterSlowHandshake(open, relay);
+    await expect(connection.request('ROLE')).rejects.toMatchObject({ code: 'TIMED_OUT' });
+    // On a busy machine, a probe can miss the timeout.
+    for (let count = 0; count < 10 && relay.handshakes === 1; count++) await roleTimesOut(open, patient);
+    expect(relay.handshakes).toBe(2);
+  });
+
+  it('a connection that is older than the limit is closed at a timeout', async () => {
+    const { open, relay } = await start({ isStalled: true, limitMs: 300 });
+    const connection = await afterSlowHandshake(open, relay);
+    await setTimeout(300 + short);
+    expect(connection.outlastsTimeout).toBe(false);
   });
 
   it('a quick handshake does not prove that the server behind it is alive', async () => {

@@ -300,6 +300,7 @@ export class Connection {
     return new Promise((resolve, reject) => {
       const { commandTimeoutMs } = this.#endpoint;
       const { outlastsTimeout } = this;
+      const stopWatching = outlastsTimeout ? this.#slowConnections?.watchReply(this.#endpoint) : undefined;
       const cancelDeadline = deadline(commandTimeoutMs, () => {
         const names = [...new Set(commands.map(commandName))].join(', ');
         if (this.#endpoint.resetsOnTimeout) reset(this.#socket);
@@ -314,10 +315,12 @@ export class Connection {
         isCorked: !this.#resp.hasReceivedData || this.#endpoint.resetsOnTimeout === true,
         resolve: (replies) => {
           cancelDeadline();
+          stopWatching?.();
           resolve(replies);
         },
         reject: (error) => {
           cancelDeadline();
+          stopWatching?.();
           reject(error);
         },
       });

@@ -43,6 +43,7 @@ const maxPushesPerSecond = 5000;
  */
 export class RespSocket {
   readonly socket: Socket;
+  readonly openedAt: number = now();
   listener: RespListener | undefined;
   /** Called when all replies to a request have arrived, even if it was rejected. */
   onReply: ((sentAt: number) => void) | undefined;

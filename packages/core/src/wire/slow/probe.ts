@@ -5,12 +5,12 @@ import { dial, type Endpoint } from '../dial.ts';
 /** The fatal TLS alert `user_canceled`. A server closes the connection when it reads it, without using its key. */
 const cancelAlert = Buffer.from([0x15, 0x03, 0x01, 0x00, 0x02, 0x02, 0x5a]);
 
-/** The least time that an earlier handshake gets to complete after the server has responded. */
+/** The least time that an earlier handshake or reply gets to complete after the server has responded. */
 const minGraceMs = 100;
 
 /**
- * Resolves with `true` once an address has responded to a new connection, and an earlier handshake has had time to
- * complete. A server accepts connections in order. So if that handshake is still pending, it has reached another server
+ * Resolves with `true` once an address has responded to a new connection, and an earlier handshake or reply has had time
+ * to complete. A server handles connections in order. So if that is still pending, its connection leads to another server
  * behind a load balancer, or was dropped.
  */
 export async function respondsToNewConnection(endpoint: Endpoint, signal: AbortSignal): Promise<boolean> {

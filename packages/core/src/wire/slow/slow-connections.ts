@@ -5,6 +5,7 @@ import { hasStoppedWaiting } from '../../waiters.ts';
 import type { Endpoint } from '../dial.ts';
 import { RespSocket } from '../resp-socket.ts';
 import { Handshake } from './handshake.ts';
+import { SlowBackends } from './slow-backends.ts';
 import { maxWaitMs, recordDelay, replyWaitMs, type Slowness } from './slowness.ts';
 
 /*
@@ -44,12 +45,6 @@ interface Entry {
   readonly remove: () => void;
 }
 
-/**
- * Once a probe has shown a hung server behind an address, handshakes are repeated for this many timeouts. Otherwise a
- * round-robin balancer could send each probe to the healthy server, and each handshake to the hung one.
- */
-const repeatedAttempts = 5;
-
 /** Keeps the TLS connections of one owner, such as a monitor, open between its attempts while a server is slow. */
 export class SlowConnections {
   readonly #entries = new Set<Entry>();
@@ -57,8 +52,7 @@ export class SlowConnections {
   readonly #awaited = new Map<Handshake, string>();
   /** By address key. */
   readonly #slowness = new Map<string, Slowness>();
-  /** By address key; see {@link repeatedAttempts}. */
-  readonly #repeatsUntil = new Map<string, number>();
+  readonly #slowBackends = new SlowBackends();
   readonly #closing: AbortSignal;
   readonly #maxWaitMs: number;
 
@@ -87,7 +81,14 @@ export class SlowConnections {
       mayBeBalanced: !socket.hasReceivedData && endpoint.mayBeBalanced?.() === true,
     };
     const waitMs = replyWaitMs(this.#slowness.get(addressKey(endpoint.address)), reply);
-    return at - reply.sentAt < Math.min(waitMs, this.#maxWaitMs);
+    if (at - reply.sentAt >= Math.min(waitMs, this.#maxWaitMs)) return false;
+    // On a slow link, a probe cannot finish in time. Replies that are always late would then hide a healthy server forever.
+    return at - socket.openedAt < this.#maxWaitMs || !endpoint.mayBeBalanced?.();
+  }
+
+  /** For a request whose timeout would keep the socket. Call the result when the request has ended. */
+  watchReply(endpoint: Endpoint): (() => void) | undefined {
+    return endpoint.mayBeBalanced?.() ? this.#slowBackends.watchReply(endpoint) : undefined;
   }
 
   wasSlow({ address }: Endpoint): boolean {
@@ -99,8 +100,8 @@ export class SlowConnections {
     const { endpoint, signal } = request;
     const isCancelled = (): boolean => signal.aborted && !hasStoppedWaiting(signal);
     const leftMs = this.#maxWaitMs - (connection instanceof Handshake ? now() - connection.startedAt : 0);
-    if (connection.isClosed || leftMs <= 0 || isCancelled() || this.#closing.aborted)
-      return connection.destroy();
+    const isUseless = connection.isClosed || leftMs <= 0 || this.#slowBackends.has(endpoint);
+    if (isUseless || isCancelled() || this.#closing.aborted) return connection.destroy();
     const onAbort = (): void => void (isCancelled() && destroy(entry));
     const cancelTimer = after(leftMs, () => destroy(entry));
     const remove = (): void => {
@@ -144,15 +145,13 @@ export class SlowConnections {
 
   async #await(handshake: Handshake, request: ConnectionRequest): Promise<RespSocket | undefined> {
     const { endpoint, signal } = request;
-    const key = addressKey(endpoint.address);
-    this.#awaited.set(handshake, key);
+    this.#awaited.set(handshake, addressKey(endpoint.address));
     try {
       const socket = await handshake.wait(endpoint, signal);
-      if (!socket) this.#repeatsUntil.set(key, now() + repeatedAttempts * endpoint.connectTimeoutMs);
+      if (!socket) this.#slowBackends.add(endpoint);
       return socket;
     } catch (error) {
-      if (now() < (this.#repeatsUntil.get(key) ?? 0)) handshake.destroy();
-      else this.keep(handshake, request);
+      this.keep(handshake, request);
       throw error;
     } finally {
       this.#awaited.delete(handshake);
