@@ -297,16 +297,22 @@ describe('behind a load balancer', () => {
   /** Long enough for a probe and the time after it. */
   const patient = { ...balanced, commandTimeoutMs: 800 };
 
-  async function afterSlowHandshake(open: Open, relay: StallingRelay): Promise<Connection> {
-    const opening = open(patient);
-    await until(() => relay.handshakes === 1);
+  async function afterSlowHandshake(
+    open: Open,
+    relay: StallingRelay,
+    signal?: AbortSignal,
+  ): Promise<Connection> {
+    const { handshakes } = relay;
+    relay.isStalled = true;
+    const opening = open(patient, signal);
+    await until(() => relay.handshakes > handshakes);
     await setTimeout(patient.commandTimeoutMs / 2 + short);
     relay.resume();
     return await opening;
   }
 
   it('a late reply is awaited while new connections get no response, with one probe for all requests', async () => {
-    const { open, relay, node } = await start({ isStalled: true });
+    const { open, relay, node } = await start();
     node.hang('role');
     const connection = await afterSlowHandshake(open, relay);
     relay.isStalled = true;
@@ -317,18 +323,23 @@ describe('behind a load balancer', () => {
     expect(relay.handshakes).toBe(1);
   });
 
-  it('a late reply is given up if a new connection responds sooner', async () => {
-    const { open, relay, node } = await start({ isStalled: true });
+  it('a late reply is given up once if a new connection responds sooner, as a paused server does', async () => {
+    const { open, relay, node } = await start();
     node.hang('role');
     const connection = await afterSlowHandshake(open, relay);
     await expect(connection.request('ROLE')).rejects.toMatchObject({ code: 'TIMED_OUT' });
     // On a busy machine, a probe can miss the timeout.
     for (let count = 0; count < 10 && relay.handshakes === 1; count++) await roleTimesOut(open, patient);
     expect(relay.handshakes).toBe(2);
+    const { probes } = relay;
+    // Another caller does not continue on the socket of the last attempt.
+    const next = await afterSlowHandshake(open, relay, new AbortController().signal);
+    await expect(next.request('ROLE')).rejects.toMatchObject({ code: 'TIMED_OUT' });
+    expect(relay.probes).toBe(probes);
   });
 
   it('a connection that is older than the limit is closed at a timeout', async () => {
-    const { open, relay } = await start({ isStalled: true, limitMs: 300 });
+    const { open, relay } = await start({ limitMs: 300 });
     const connection = await afterSlowHandshake(open, relay);
     await setTimeout(300 + short);
     expect(connection.outlastsTimeout).toBe(false);

@@ -2,6 +2,7 @@ import { addressKey } from '../../address.ts';
 import { after, now } from '../../clock.ts';
 import type { Endpoint } from '../dial.ts';
 import { respondsToNewConnection } from './probe.ts';
+import { maxWaitMs } from './slowness.ts';
 
 /**
  * Once a probe has shown a slow server behind an address, no connection is kept for this many timeouts. Otherwise a
@@ -13,8 +14,8 @@ const repeatedAttempts = 5;
 export class SlowBackends {
   /** By address key. */
   readonly #knownUntil = new Map<string, number>();
-  /** The address keys with a probe in flight. One is enough for all requests. */
-  readonly #probed = new Set<string>();
+  /** When a late reply may cause the next probe, by address key. One at a time is enough for all requests. */
+  readonly #nextProbeAt = new Map<string, number>();
 
   has({ address }: Endpoint): boolean {
     return now() < (this.#knownUntil.get(addressKey(address)) ?? 0);
@@ -34,11 +35,16 @@ export class SlowBackends {
     };
   }
 
+  /**
+   * A server that is paused, or busy accepting connections, also responds to a probe before it replies. So a response only
+   * ends the requests in flight, and is not acted on again soon. Otherwise the new handshakes would overload that server.
+   */
   async #probe(endpoint: Endpoint, signal: AbortSignal): Promise<void> {
     const key = addressKey(endpoint.address);
-    if (this.#probed.has(key) || this.has(endpoint)) return;
-    this.#probed.add(key);
-    if (await respondsToNewConnection(endpoint, signal)) this.add(endpoint);
-    this.#probed.delete(key);
+    if (now() < (this.#nextProbeAt.get(key) ?? 0) || this.has(endpoint)) return;
+    this.#nextProbeAt.set(key, Infinity);
+    const responds = await respondsToNewConnection(endpoint, signal);
+    this.#nextProbeAt.set(key, responds ? now() + maxWaitMs : 0);
+    if (responds) this.#knownUntil.set(key, now() + endpoint.commandTimeoutMs);
   }
 }
