@@ -345,6 +345,21 @@ describe('behind a load balancer', () => {
     expect(connection.outlastsTimeout).toBe(false);
   });
 
+  it('a first reply gets extra time after a long silence, until the address replies again', async () => {
+    const { open, node } = await start();
+    const quick = { ...balanced, commandTimeoutMs: 200 };
+    node.hang('role');
+    await roleTimesOut(open, quick);
+    await setTimeout(10 * quick.commandTimeoutMs);
+    expect((await open(quick)).outlastsTimeout).toBe(true);
+    node.resume();
+    // On a busy machine, a handshake can count as slow.
+    await eventually(async () => {
+      (await works(open, balanced)).destroy();
+      expect((await open(quick)).outlastsTimeout).toBe(false);
+    });
+  });
+
   it('a quick handshake does not prove that the server behind it is alive', async () => {
     const { open } = await start();
     const connections = [await open(balanced), await open()];

@@ -52,6 +52,8 @@ export class SlowConnections {
   readonly #awaited = new Map<Handshake, string>();
   /** By address key. */
   readonly #slowness = new Map<string, Slowness>();
+  /** When the first command was sent that no reply has followed on any new connection, by address key. */
+  readonly #silentSince = new Map<string, number>();
   readonly #slowBackends = new SlowBackends();
   readonly #closing: AbortSignal;
   readonly #maxWaitMs: number;
@@ -75,13 +77,15 @@ export class SlowConnections {
   /** Whether to keep this socket if a command that is sent now times out. */
   waitsForReply(socket: RespSocket, endpoint: Endpoint): boolean {
     const at = now();
-    const reply = {
-      sentAt: socket.awaitsReplySince ?? at,
-      isFirst: !socket.hasReceivedData,
-      mayBeBalanced: !socket.hasReceivedData && endpoint.mayBeBalanced?.() === true,
-    };
-    const waitMs = replyWaitMs(this.#slowness.get(addressKey(endpoint.address)), reply);
-    if (at - reply.sentAt >= Math.min(waitMs, this.#maxWaitMs)) return false;
+    const key = addressKey(endpoint.address);
+    const sentAt = socket.awaitsReplySince ?? at;
+    const isFirst = !socket.hasReceivedData;
+    const mayBeBalanced = isFirst && endpoint.mayBeBalanced?.() === true;
+    if (mayBeBalanced && !this.#silentSince.has(key)) this.#silentSince.set(key, sentAt);
+    const silentMs = sentAt - (this.#silentSince.get(key) ?? sentAt);
+    const reply = { sentAt, isFirst, mayBeBalanced, silentMs, timeoutMs: endpoint.commandTimeoutMs };
+    const waitMs = replyWaitMs(this.#slowness.get(key), reply);
+    if (at - sentAt >= Math.min(waitMs, this.#maxWaitMs)) return false;
     // On a slow link, a probe cannot finish in time. Replies that are always late would then hide a healthy server forever.
     return at - socket.openedAt < this.#maxWaitMs || !endpoint.mayBeBalanced?.();
   }
@@ -136,7 +140,10 @@ export class SlowConnections {
   #startHandshake(endpoint: Endpoint): Handshake {
     const handshake = new Handshake(endpoint, (socket) => {
       this.#recordWait(endpoint, handshake.startedAt);
-      socket.onReply = (sentAt) => this.#recordWait(endpoint, sentAt);
+      socket.onReply = (sentAt) => {
+        this.#silentSince.delete(addressKey(endpoint.address));
+        this.#recordWait(endpoint, sentAt);
+      };
       // Until its first reply, a dropped connection looks like a slow one. So that reply must not wait for the next attempt.
       if (!this.#awaited.has(handshake)) socket.ping();
     });

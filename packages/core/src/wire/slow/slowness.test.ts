@@ -5,12 +5,16 @@ type Delay = readonly [startedAt: number, endedAt: number];
 
 const stall: Delay = [0, 8000];
 const again: Delay = [8500, 10_000];
+const balanced = { isFirst: true, mayBeBalanced: true };
 
 it.each<[string, Delay[], Partial<AwaitedReply>, number]>([
   ['an established connection', [], {}, 0],
   ['a new connection', [], { isFirst: true }, 30_000],
-  ['a new connection through a load balancer', [], { isFirst: true, mayBeBalanced: true }, 0],
-  ['the same after a slow handshake', [stall], { sentAt: 8000, isFirst: true, mayBeBalanced: true }, 30_000],
+  ['a new connection through a load balancer', [], balanced, 0],
+  ['the same after a slow handshake', [stall], { ...balanced, sentAt: 8000 }, 30_000],
+  ['a load balancer that is silent for 10 s', [], { ...balanced, silentMs: 10_000 }, 0],
+  ['the same after 30 s', [], { ...balanced, silentMs: 30_000 }, 5000],
+  ['the same after an hour', [], { ...balanced, silentMs: 3_600_000 }, 30_000],
   ['after one stall', [stall], { sentAt: 8100 }, 0],
   ['after one stall with two commands in flight', [stall, [1, 8001]], { sentAt: 8100 }, 0],
   ['after two separate stalls', [stall, [10_001, 12_000]], { sentAt: 12_100 }, 0],
@@ -25,5 +29,6 @@ it.each<[string, Delay[], Partial<AwaitedReply>, number]>([
     (last, delay) => recordDelay(last, ...delay),
     undefined,
   );
-  expect(replyWaitMs(slowness, { sentAt: 0, isFirst: false, mayBeBalanced: false, ...reply })).toBe(expected);
+  const defaults = { sentAt: 0, isFirst: false, mayBeBalanced: false, silentMs: 0, timeoutMs: 1000 };
+  expect(replyWaitMs(slowness, { ...defaults, ...reply })).toBe(expected);
 });

@@ -10,6 +10,9 @@ export const maxWaitMs = 30_000;
 /** A server that stays slow delays the next command too, which is sent within this time. */
 const staysSlowMs = 2000;
 
+/** For this many timeouts, a silent address that may be a load balancer gets a new connection after each one. */
+const repeatedTimeouts = 10;
+
 /** The last handshake or reply that a server has completed late. */
 export interface Slowness {
   readonly endedAt: number;
@@ -34,16 +37,22 @@ export interface AwaitedReply {
   readonly isFirst: boolean;
   /** See `Endpoint.mayBeBalanced`. */
   readonly mayBeBalanced: boolean;
+  /** For how long no new connection to this address has had a reply. */
+  readonly silentMs: number;
+  readonly timeoutMs: number;
 }
 
 /** How long a connection is kept for a reply in spite of the command timeout. */
 export function replyWaitMs(
   slowness: Slowness | undefined,
-  { sentAt, isFirst, mayBeBalanced }: AwaitedReply,
+  { sentAt, isFirst, mayBeBalanced, silentMs, timeoutMs }: AwaitedReply,
 ): number {
   if (isSlowAt(slowness, sentAt)) return isFirst ? maxWaitMs : slowness.nextWaitMs;
-  // A quick handshake may have been with a load balancer, which can lead the next connection to a healthy server.
-  return isFirst && !mayBeBalanced ? maxWaitMs : 0;
+  if (!isFirst) return 0;
+  if (!mayBeBalanced) return maxWaitMs;
+  // A quick handshake may have been with a load balancer, which can lead the next connection to a healthy server. But a
+  // server that only gets to accept connections looks the same, so a long silence makes the handshakes less frequent.
+  return Math.min(Math.max(0, silentMs - repeatedTimeouts * timeoutMs) / 4, maxWaitMs);
 }
 
 function isSlowAt(slowness: Slowness | undefined, at: number): slowness is Slowness {
