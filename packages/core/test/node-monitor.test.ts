@@ -11,7 +11,7 @@ function startMonitor(node: FakeNode, report: (result: PollResult) => void): Nod
   const options = { ...timeouts, mapAddress: addressOnly };
   const endpoint = endpointAt(addressOnly(node), 'node', parseServerOptions('node', undefined), options);
   const monitor = new NodeMonitor(
-    endpoint,
+    () => endpoint,
     { rate: 'idle', info: 'offsets', idleMs: 600_000 },
     report,
     () => {},

@@ -318,7 +318,7 @@ describe('the monitor of a node', () => {
     const roles: PollResult['role'][] = [];
     const polling = { rate: 'idle', info: 'none', idleMs: 20 } as const;
     const monitor = new NodeMonitor(
-      endpoint,
+      () => endpoint,
       polling,
       ({ role }) => roles.push(role),
       () => {},

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type LookupFunction } from 'node:net';
+import { connect as connectTls } from 'node:tls';
 import {
   eventually,
   selfSignedCertificate,
@@ -10,7 +11,14 @@ import {
 } from '@switchmaster/testing';
 import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { describe, expect, it } from 'vitest';
-import { addressOf, createResolver, formatAddress, type Deployment, type Resolver } from '../src/index.ts';
+import {
+  addressOf,
+  createClientFactory,
+  createResolver,
+  formatAddress,
+  type Deployment,
+  type Resolver,
+} from '../src/index.ts';
 import { FollowingConnection } from '../src/adapter/index.ts';
 import {
   addressOnly,
@@ -196,6 +204,40 @@ describe('the endpoint of a managed service', () => {
     await eventually(() =>
       expect(other.master(expiredSignal())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR' }),
     );
+  });
+
+  it('verifies the certificate of a new master as soon as the name leads to it', async (context) => {
+    requireLoopbacks(context);
+    const tls = selfSignedCertificate({ hosts: ['cache.test'] });
+    await using old = await startFakeNode({ host: loopback, tls });
+    await using next = await startFakeNode({ host: loopback.replace(/\d+$/, '2'), port: old.port, tls });
+    let record = old.host;
+    const lookup: LookupFunction = (_name, _options, callback) => callback(null, record, 4);
+    const node = { lookup, tls: { ca: tls.ca } };
+    await using resolver = createResolver({ ...fastIntervals, url: `rediss://cache.test:${old.port}`, node });
+    await resolver.master(within(20_000));
+    old.demote(addressOnly(next));
+    await eventually(() => expect(resolver.diagnose()?.message).toContain('failed certificate verification'));
+    expect(next.received).toEqual([]);
+    record = next.host;
+    expect(await write(resolver)).toBe(formatAddress(next));
+  });
+
+  it('is the TLS server name for the clients of a factory, which get an IP address', async () => {
+    const tls = selfSignedCertificate({ hosts: ['cache.test'] });
+    await using server = await startFakeNode({ host: loopback, tls });
+    const lookup: LookupFunction = (_name, _options, callback) => callback(null, loopback, 4);
+    const node = { lookup, tls: { ca: tls.ca } };
+    await using resolver = createResolver({ url: `rediss://cache.test:${server.port}`, node });
+    await using factory = createClientFactory(resolver, {
+      create: async (address, connectionOptions) => {
+        const socket = connectTls({ ...address, ...(await connectionOptions()).tls });
+        await once(socket, 'secureConnect');
+        return socket;
+      },
+      close: (socket) => socket.destroy(),
+    });
+    expect(await factory.run((socket) => Promise.resolve(socket.authorized))).toBe(true);
   });
 
   it('closes connections to the old node when another node takes over the same address', async () => {

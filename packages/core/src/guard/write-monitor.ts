@@ -12,7 +12,12 @@ export class WriteMonitor {
   readonly #monitor: NodeMonitor;
 
   constructor(master: Endpoint) {
-    this.#monitor = new NodeMonitor(master, polling, this.#record.bind(this), () => {});
+    this.#monitor = new NodeMonitor(
+      () => master,
+      polling,
+      this.#record.bind(this),
+      () => {},
+    );
   }
 
   close(): void {

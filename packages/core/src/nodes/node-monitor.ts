@@ -29,7 +29,8 @@ export interface PollResult {
 
 /** Polls one node for its role over a dedicated connection. */
 export class NodeMonitor {
-  readonly #endpoint: RetriedEndpoint;
+  /** Called for each poll, because the host name for the certificate check may become known later. */
+  readonly #endpoint: () => RetriedEndpoint;
   readonly #idleMs: number;
   readonly #report: (result: PollResult) => void;
   readonly #onStaleSockets: (reason: StaleSocketReason) => void;
@@ -45,12 +46,13 @@ export class NodeMonitor {
   #cancel: () => void = () => {};
 
   constructor(
-    endpoint: Endpoint,
+    endpoint: () => Endpoint,
     { rate, info, idleMs }: { rate: PollRate; info: NodeInfo; idleMs: number },
     report: (result: PollResult) => void,
     onStaleSockets: (reason: StaleSocketReason) => void,
   ) {
-    this.#endpoint = { ...endpoint, slowConnections: new SlowConnections(this.#closing.signal) };
+    const slowConnections = new SlowConnections(this.#closing.signal);
+    this.#endpoint = () => ({ ...endpoint(), slowConnections });
     this.#rate = rate;
     this.#info = info;
     this.#idleMs = idleMs;
@@ -111,35 +113,34 @@ export class NodeMonitor {
   }
 
   async #queryRole(mayRetry = this.#failures === 0): Promise<NodeRole | Unreachable> {
+    const endpoint = this.#endpoint();
     try {
-      this.#connection ??= this.#pollOnClose(await openNodeForQuery(this.#endpoint, this.#closing.signal));
+      this.#connection ??= this.#pollOnClose(await openNodeForQuery(endpoint, this.#closing.signal));
       const connection = this.#connection;
-      const info = this.#queryInfo(connection);
-      const { role, isDead } = await checkRoleOrDeadSocket(connection, this.#endpoint, this.#closing.signal);
+      const info = this.#queryInfo(connection, endpoint);
+      const { role, isDead } = await checkRoleOrDeadSocket(connection, endpoint, this.#closing.signal);
       if (isDead) {
         this.#drop();
         this.#onStaleSockets('dead');
       }
-      if (this.#endpoint.isStandalone) this.#detectAddressReuse(role);
+      if (endpoint.isStandalone) this.#detectAddressReuse(role);
       const text = await info;
       // A promotion between the two queries would give the new master the history of a replica.
       const isOutdated = text?.includes('role:') && parseRole(text)?.kind !== role.kind;
-      const current = isOutdated ? await this.#queryInfo(connection) : text;
+      const current = isOutdated ? await this.#queryInfo(connection, endpoint) : text;
       return current === undefined ? role : { ...role, ...parseReplication(current) };
     } catch (error) {
       // A promotion closes all connections, also one that is just being opened. So the first failure is retried at once.
       const shouldRetry = mayRetry && this.#connection === undefined && isBroken(error);
       this.#drop();
       if (shouldRetry) return await this.#queryRole(false);
-      return { kind: 'unreachable', error: nodeFailure(error, this.#endpoint) };
+      return { kind: 'unreachable', error: nodeFailure(error, endpoint) };
     }
   }
 
-  async #queryInfo(connection: Connection): Promise<string | undefined> {
+  async #queryInfo(connection: Connection, { fallbacks }: Endpoint): Promise<string | undefined> {
     if (this.#info === 'none') return undefined;
-    const replies = await this.#endpoint.fallbacks
-      .run(connection, nodeInfoQueries[this.#info])
-      .catch(() => []);
+    const replies = await fallbacks.run(connection, nodeInfoQueries[this.#info]).catch(() => []);
     return replies.flatMap((reply) => (typeof reply === 'string' ? [reply] : [])).join('\r\n');
   }
 

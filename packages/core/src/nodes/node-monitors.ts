@@ -47,7 +47,7 @@ export class NodeMonitors {
 
   #start(address: NodeAddress, rate: PollRate, info: NodeInfo): NodeMonitor {
     return new NodeMonitor(
-      this.#endpoint(address),
+      () => this.#endpoint(address),
       { rate, info, idleMs: this.#idleMs },
       (result) => this.#report(address, result),
       (why) => this.#onStaleSockets(address, why),
