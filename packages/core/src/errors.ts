@@ -150,3 +150,13 @@ export function markTransient(error: SwitchmasterError): SwitchmasterError {
 export function isTransient(error: SwitchmasterError): boolean {
   return isSilence(error) || transientErrors.has(error);
 }
+
+/** A copy of an error, with its marks, whose message ends with `advice`. */
+export function withAdvice(error: SwitchmasterError, advice: string): SwitchmasterError {
+  const { code, message, cause, permanent } = error;
+  const options = { permanent, ...(cause !== undefined && { cause }) };
+  const copy = new SwitchmasterError(code, `${toSentence(message)} ${advice}`, options);
+  for (const marked of [wrongServerErrors, silenceErrors, transientErrors])
+    if (marked.has(error)) marked.add(copy);
+  return copy;
+}

@@ -256,6 +256,41 @@ describe('the endpoint of a managed service', () => {
   });
 });
 
+describe('a reader endpoint without `role`', () => {
+  const certificate = selfSignedCertificate({ hosts: ['reader.test'] });
+  const lookup: LookupFunction = (_name, _options, callback) => callback(null, loopback, 4);
+
+  it.each<[problem: string, code: string, usesTls: boolean, fault: (master: FakeNode) => unknown]>([
+    ['did not reply', 'TIMED_OUT', false, (master) => master.hang('role')],
+    ['ECONNREFUSED', 'MASTER_UNREACHABLE', false, (master) => master.close()],
+    ['failed certificate verification', 'PROTOCOL_ERROR', true, () => {}],
+  ])('is named in the error of its master: %s', async (problem, code, usesTls, fault) => {
+    const options = { host: loopback, ...(usesTls && { tls: certificate }) };
+    await using master = await startFakeNode(options);
+    await using replica = await startFakeNode({ ...options, role: 'replica', master });
+    await fault(master);
+    const configured = `reader.test:${replica.port}`;
+    const node = { lookup, tls: usesTls && { ca: certificate.ca } };
+    await using resolver = createResolver({ ...fastIntervals, ...fastTimeouts, nodes: [configured], node });
+    const advice = `The configured node ${configured} is a replica of this master. To read from that replica, set \`role: 'replica'\`. Writes need the primary endpoint.`;
+    const message = expect.stringMatching(`${formatAddress(master)} .*${problem}.* ${advice}$`) as string;
+    await eventually(() => expect(resolver.diagnose()).toMatchObject({ code, message }));
+    expect(resolver.diagnose()?.message).not.toContain('commandTimeoutMs');
+  });
+
+  it('is not assumed if the master is configured too', async () => {
+    await using master = await startFakeNode({ host: loopback });
+    await using replica = await startFakeNode({ host: loopback, role: 'replica', master });
+    master.hang('role');
+    const nodes = [addressOnly(replica), addressOnly(master)];
+    await using resolver = createResolver({ ...fastIntervals, ...fastTimeouts, nodes });
+    await eventually(() => {
+      expect(resolver.topology.replicas).toHaveLength(1);
+      expect(resolver.diagnose()?.message).toMatch(/ms\. If it is only slow, raise `commandTimeoutMs`\.$/);
+    });
+  });
+});
+
 it('a server that closes the connection at ROLE, such as twemproxy, is treated as the master', async () => {
   const server = createServer((socket) =>
     socket

@@ -1,8 +1,8 @@
 import { connect, type Socket } from 'node:net';
-import { eventually, selfSignedCertificate } from '@switchmaster/testing';
+import { eventually, selfSignedCertificate, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
-import { createServers } from '../src/index.ts';
-import { assertNoLeaks, startServer } from './support.ts';
+import { createResolver, createServers } from '../src/index.ts';
+import { assertNoLeaks, fastTimeouts, startServer } from './support.ts';
 
 assertNoLeaks();
 
@@ -52,3 +52,18 @@ it.each([
     await eventually(() => expect(ping()).rejects.toThrow(new RegExp(`${problem}[^\`]*$`)));
   },
 );
+
+it.each([
+  [undefined, 'If it is only slow, raise `commandTimeoutMs`.'],
+  [
+    certificate,
+    'It may be overloaded with TLS handshakes. Check its CPU usage before you raise `commandTimeoutMs`.',
+  ],
+])('a reply timeout names handshakes only if the node uses TLS (%#)', async (tls, advice) => {
+  await using master = await startFakeNode({ host, ...(tls && { tls }) });
+  await using sentinel = await startFakeSentinel({ host, master });
+  master.hang('role');
+  const node = { tls: tls && { ca: tls.ca } };
+  await using resolver = createResolver({ ...fastTimeouts, name: 'mymaster', sentinels: [sentinel], node });
+  await eventually(() => expect(resolver.diagnose()?.message).toContain(`ms. ${advice}`));
+});

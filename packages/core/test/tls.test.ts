@@ -159,7 +159,7 @@ describe('TLS to a plain port', () => {
         expect(resolver.master(expiredSignal())).rejects.toMatchObject({
           code,
           message: expect.stringContaining(
-            `no TLS handshake within 200 ms. If the port does not use TLS, remove \`${kind}.tls\``,
+            `no TLS handshake within 200 ms. It may be overloaded. If the port does not use TLS, remove \`${kind}.tls\``,
           ) as string,
         }),
       );

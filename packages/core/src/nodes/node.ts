@@ -1,3 +1,4 @@
+import { formatAddress, type NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
 import {
   asSwitchmasterError,
@@ -5,6 +6,7 @@ import {
   isSwitchmasterError,
   SwitchmasterError,
   toSentence,
+  withAdvice,
 } from '../errors.ts';
 import { parseInstance } from '../topology/identity/node-identity.ts';
 import { parseHello, parseRole, type Instance, type NodeRole } from '../topology/replies/node-role.ts';
@@ -17,10 +19,11 @@ import {
 import { isAuthError } from '../wire/command.ts';
 import { Connection } from '../wire/connection.ts';
 import { describeEndpoint, hasReplied, type Endpoint } from '../wire/dial.ts';
+import { hasFallenBack } from '../wire/plain-text-fallback.ts';
 import { reachedServerErrors } from '../wire/reached.ts';
 import { ReplyError } from '../wire/resp/reply.ts';
 import type { RetriedEndpoint } from '../wire/slow/slow-connections.ts';
-import { markBusy } from './busy.ts';
+import { isBusy, markBusy } from './busy.ts';
 
 /** Connects to a Redis node and authenticates. Aborting `signal` closes the connection, also later. */
 export function openNode(endpoint: NodeEndpoint, signal: AbortSignal): Promise<Connection> {
@@ -55,6 +58,8 @@ export interface NodeEndpoint extends RetriedEndpoint {
   readonly verify?: (role: NodeRole) => void;
   /** Calls `open` until it reaches the right node, if the address can lead to several. */
   readonly select?: ((open: () => Promise<Connection>) => Promise<Connection>) | undefined;
+  /** The configured replica that names this node as its master, if no configured address leads to this node. */
+  readonly knownOnlyFrom?: () => NodeAddress | undefined;
 }
 
 /** The server process of each connection whose node has finished loading its data. */
@@ -99,13 +104,23 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
 }
 
 /** The error to report when a node's role could not be queried. */
-export function nodeFailure(cause: unknown, endpoint: Endpoint): SwitchmasterError {
+export function nodeFailure(cause: unknown, endpoint: NodeEndpoint): SwitchmasterError {
   const error = asSwitchmasterError(cause, 'MASTER_UNREACHABLE');
-  const isSlow = error.code === 'TIMED_OUT';
-  const advice = 'If it is only slow, raise `commandTimeoutMs`.';
-  const failure = isSlow ? new SwitchmasterError(error.code, `${error.message} ${advice}`) : error;
+  const advice = adviceFor(error, endpoint);
+  const failure = advice === undefined ? error : withAdvice(error, advice);
+  if (isBusy(error)) markBusy(failure);
   if (hasReplied(endpoint)) reachedServerErrors.add(failure);
   return failure;
+}
+
+function adviceFor({ code }: SwitchmasterError, endpoint: NodeEndpoint): string | undefined {
+  const replica = endpoint.knownOnlyFrom?.();
+  if (replica)
+    return `The configured node ${formatAddress(replica)} is a replica of this master. To read from that replica, set \`role: 'replica'\`. Writes need the primary endpoint.`;
+  if (code !== 'TIMED_OUT') return undefined;
+  return endpoint.tls && !hasFallenBack(endpoint)
+    ? 'It may be overloaded with TLS handshakes. Check its CPU usage before you raise `commandTimeoutMs`.'
+    : 'If it is only slow, raise `commandTimeoutMs`.';
 }
 
 export function foreignNodeError(endpoint: Endpoint): SwitchmasterError {

@@ -27,6 +27,13 @@ export function selectMaster(
   return (kept ?? highest)?.address ?? followed.find((master) => master !== undefined);
 }
 
+/** The replica that names this address as its master, unless the address was queried itself. */
+export function knownOnlyFrom(reports: readonly NodeReport[], master: NodeAddress): NodeAddress | undefined {
+  if (reports.some(({ address }) => sameAddress(address, master))) return undefined;
+  return reports.find(({ role }) => role.kind === 'replica' && role.of && sameAddress(role.of, master))
+    ?.address;
+}
+
 /** Whether the node at this address reported the role `master`. */
 export function claimsMaster(reports: readonly NodeReport[], master: NodeAddress): boolean {
   return reports.some(({ address, role }) => role.kind === 'master' && sameAddress(address, master));

@@ -13,7 +13,14 @@ import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import type { Reply } from '../wire/resp/reply.ts';
 import { SlowConnections } from '../wire/slow/slow-connections.ts';
 import { MasterSearch } from './master-search.ts';
-import { selectMaster, listReplicas, claimsMaster, noMasterError, type NodeReport } from './node-reports.ts';
+import {
+  selectMaster,
+  listReplicas,
+  claimsMaster,
+  knownOnlyFrom,
+  noMasterError,
+  type NodeReport,
+} from './node-reports.ts';
 import { closesOnRole, isDisconnect, PingOnlyFallbacks } from './ping-only.ts';
 import { resolveHost } from './resolve-host.ts';
 
@@ -48,6 +55,7 @@ export class NodeSet {
   readonly #searches = new Map<string, MasterSearch>();
   /** Whether a node has reported the role `master` in the last poll, or in the one that is running. */
   #hasMaster = false;
+  #lastReports: readonly NodeReport[] = [];
   #lastObservations: readonly Observation[] = [];
   #master: NodeAddress | undefined;
   #epoch = 0;
@@ -100,7 +108,18 @@ export class NodeSet {
     this.#searches.set(key, search);
     const isWanted = (): boolean =>
       !this.#hasMaster || (this.#master !== undefined && addressKey(this.#master) === key);
-    return { ...endpoint, select: (open) => search.run(endpoint, open, isWanted) };
+    return {
+      ...endpoint,
+      select: (open) => search.run(endpoint, open, isWanted),
+      knownOnlyFrom: () => this.#configuredReplicaOf(endpoint.address),
+    };
+  }
+
+  /** The result has the host name that the user wrote. */
+  #configuredReplicaOf(master: NodeAddress): NodeAddress | undefined {
+    if (this.#options.addresses.some((address) => sameAddress(address, master))) return undefined;
+    const replica = knownOnlyFrom(this.#lastReports, master);
+    return replica && { ...replica, host: this.#hostNames.get(addressKey(replica)) ?? replica.host };
   }
 
   /** Adds the TLS server name, which is lost when a host name is resolved to IP addresses, and limits the queries. */
@@ -135,6 +154,7 @@ export class NodeSet {
   }
 
   #update(reports: readonly NodeReport[], askedAt: number): void {
+    this.#lastReports = reports;
     this.#hasMaster = reports.some(({ role }) => role.kind === 'master');
     // The address at which a replica knows its master may be unreachable from outside the load balancer.
     const isBalanced = reports.some(({ address }) => this.#searches.get(addressKey(address))?.coversMaster);
