@@ -1,70 +1,21 @@
 import { setTimeout } from 'node:timers/promises';
+import { eventually, startFakeNode, startFakeSentinel, until } from '@switchmaster/testing';
+import { describe, expect, it } from 'vitest';
+import type { Connection } from '../src/wire/connection.ts';
 import {
-  eventually,
-  selfSignedCertificate,
-  startFakeNode,
-  startFakeSentinel,
-  until,
-  type FakeNode,
-} from '@switchmaster/testing';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { parseServerOptions } from '../src/options/server.ts';
-import { Connection } from '../src/wire/connection.ts';
-import { endpointAt } from '../src/wire/dial.ts';
-import { SlowConnections, type RetriedEndpoint } from '../src/wire/slow/slow-connections.ts';
+  certificate,
+  handshakeTimesOut,
+  ownerOf,
+  roleTimesOut,
+  short,
+  start,
+  works,
+  type Open,
+} from './slow-attempts.ts';
 import { StallingRelay } from './stalling-relay.ts';
-import { addressOnly, assertNoLeaks } from './support.ts';
+import { assertNoLeaks } from './support.ts';
 
 assertNoLeaks();
-
-const certificate = selfSignedCertificate();
-const short = 50;
-/** For steps that must succeed, also on a busy machine. */
-const long = 20_000;
-
-type Open = (changes?: Partial<RetriedEndpoint>, signal?: AbortSignal) => Promise<Connection>;
-
-/** Returns a function that makes one attempt of the same owner. */
-function ownerOf({ address }: StallingRelay, limitMs?: number): { open: Open; closing: AbortController } {
-  const closing = new AbortController();
-  onTestFinished(() => closing.abort());
-  const timeouts = { connectTimeoutMs: long, commandTimeoutMs: long, credentialsTimeoutMs: long };
-  const server = parseServerOptions('node', undefined, { tls: { ca: certificate.ca } });
-  const endpoint = endpointAt(address, 'node', server, { ...timeouts, mapAddress: addressOnly });
-  const slowConnections = new SlowConnections(closing.signal, limitMs);
-  const open: Open = (changes, signal = closing.signal) =>
-    Connection.open({ ...endpoint, slowConnections, ...changes }, signal);
-  return { open, closing };
-}
-
-async function start({ isStalled = false, limitMs = 30_000 } = {}): Promise<
-  ReturnType<typeof ownerOf> & { node: FakeNode; relay: StallingRelay }
-> {
-  const node = await startFakeNode({ tls: certificate });
-  onTestFinished(() => node.close());
-  const relay = await StallingRelay.start(node, { isStalled });
-  return { node, relay, ...ownerOf(relay, limitMs) };
-}
-
-async function handshakeTimesOut(open: Open, changes = {}, signal?: AbortSignal): Promise<void> {
-  await expect(open({ connectTimeoutMs: short, ...changes }, signal)).rejects.toMatchObject({
-    code: 'MASTER_UNREACHABLE',
-    message: expect.stringContaining('no TLS handshake within 50 ms') as string,
-  });
-}
-
-async function roleTimesOut(open: Open, changes: Partial<RetriedEndpoint> = {}): Promise<void> {
-  const connection = await open({ commandTimeoutMs: short, ...changes });
-  await expect(connection.request('ROLE')).rejects.toMatchObject({ code: 'TIMED_OUT' });
-  expect(connection.isClosed).toBe(true);
-  connection.destroy();
-}
-
-async function works(open: Open, changes: Partial<RetriedEndpoint> = {}): Promise<Connection> {
-  const connection = await open(changes);
-  expect(await connection.request('PING')).toBe('PONG');
-  return connection;
-}
 
 describe('a slow handshake', () => {
   it('fails each attempt after the timeout, and is not repeated', async () => {
@@ -85,7 +36,7 @@ describe('a slow handshake', () => {
 
   it('is given up after the limit', async () => {
     const { open, relay } = await start({ isStalled: true, limitMs: 300 });
-    for (let count = 0; count < 8; count++) await handshakeTimesOut(open);
+    for (let count = 0; count < 9; count++) await handshakeTimesOut(open);
     await until(() => relay.handshakes > 1);
     await eventually(() => expect(relay.open).toBe(0));
   });

@@ -14,8 +14,11 @@ export class StallingRelay {
   probes = 0;
   /** While set, new connections get no response. */
   isStalled = false;
+  /** A router closes a probe without asking the server, and a proxy may wait for more data. */
+  onProbe: 'forward' | 'close' | 'ignore' = 'forward';
   readonly #to: Address;
   readonly #open = new Set<Socket>();
+  readonly #drops: (() => void)[] = [];
   readonly #stalled: (() => void)[] = [];
 
   private constructor(to: Address) {
@@ -47,11 +50,20 @@ export class StallingRelay {
     for (const forward of this.#stalled.splice(0)) forward();
   }
 
+  /** Stops forwarding on the open connections, without closing them. */
+  dropExisting(): void {
+    for (const drop of this.#drops.splice(0)) drop();
+  }
+
   #accept(socket: Socket, first: Buffer): void {
     if (first[0] === handshakeRecord) {
       this.handshakes += 1;
       this.#open.add(socket.on('close', () => this.#open.delete(socket)));
-    } else this.probes += 1;
+    } else {
+      this.probes += 1;
+      if (this.onProbe === 'close') socket.destroy();
+      if (this.onProbe !== 'forward') return;
+    }
     if (this.isStalled) this.#stalled.push(() => this.#forward(socket, first));
     else this.#forward(socket, first);
   }
@@ -61,6 +73,7 @@ export class StallingRelay {
     const server = connect(this.#to).on('error', () => {});
     server.write(first);
     socket.pipe(server).pipe(socket);
+    this.#drops.push(() => [socket, server].forEach((end) => end.unpipe().resume()));
     socket.on('close', () => server.destroy());
     server.on('close', () => socket.destroy());
   }

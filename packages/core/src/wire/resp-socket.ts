@@ -49,6 +49,8 @@ export class RespSocket {
   onReply: ((sentAt: number) => void) | undefined;
   lastByteAt: number = now();
   hasReceivedData = false;
+  /** When the socket was first kept for another attempt; see `slow/`. A reply that is still awaited clears it. */
+  keptSince: number | undefined;
   /** The first reply, if it is an error and no other has followed. A full server sends one before it disconnects. */
   refusal: ReplyError | undefined;
   readonly #decoder: Decoder;
@@ -151,6 +153,7 @@ export class RespSocket {
     const ended = request.endsOnError && reply instanceof ReplyError;
     if (replies.length < request.expected && !ended) return;
     this.#sent.shift();
+    if (!first.isRejected) this.keptSince = undefined;
     this.onReply?.(first.sentAt);
     if (!first.isRejected) request.resolve(replies);
     else for (const unsent of this.#unsent.splice(0)) this.send(unsent);

@@ -7,6 +7,8 @@ import { respondsToNewConnection } from './probe.ts';
 /** A TLS connection that is being opened. Once TCP has connected, a timeout ends only the wait for it. */
 export class Handshake {
   readonly startedAt: number = now();
+  /** When it was first kept for another attempt. Its socket inherits this. */
+  keptSince: number | undefined;
   readonly #dialing = new AbortController();
   readonly #result: Promise<RespSocket>;
   #socket: RespSocket | undefined;
@@ -21,6 +23,7 @@ export class Handshake {
     };
     this.#result = dial(endpoint, this.#dialing.signal, onSlow).then((socket) => {
       this.#socket = new RespSocket(socket, endpoint.replyLimits);
+      this.#socket.keptSince = this.keptSince;
       if (this.#dialing.signal.aborted) socket.destroy();
       onDone(this.#socket);
       return this.#socket;

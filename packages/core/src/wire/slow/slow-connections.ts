@@ -86,6 +86,7 @@ export class SlowConnections {
     const reply = { sentAt, isFirst, mayBeBalanced, silentMs, timeoutMs: endpoint.commandTimeoutMs };
     const waitMs = replyWaitMs(this.#slowness.get(key), reply);
     if (at - sentAt >= Math.min(waitMs, this.#maxWaitMs)) return false;
+    if (at - (socket.keptSince ?? at) >= this.#maxWaitMs) return false;
     // On a slow link, a probe cannot finish in time. Replies that are always late would then hide a healthy server forever.
     return at - socket.openedAt < this.#maxWaitMs || !endpoint.mayBeBalanced?.();
   }
@@ -103,7 +104,8 @@ export class SlowConnections {
   keep(connection: Handshake | RespSocket, request: ConnectionRequest): void {
     const { endpoint, signal } = request;
     const isCancelled = (): boolean => signal.aborted && !hasStoppedWaiting(signal);
-    const leftMs = this.#maxWaitMs - (connection instanceof Handshake ? now() - connection.startedAt : 0);
+    connection.keptSince ??= now();
+    const leftMs = connection.keptSince + this.#maxWaitMs - now();
     const isUseless = connection.isClosed || leftMs <= 0 || this.#slowBackends.has(endpoint);
     if (isUseless || isCancelled() || this.#closing.aborted) return connection.destroy();
     const onAbort = (): void => void (isCancelled() && destroy(entry));
