@@ -4,7 +4,7 @@ import type { NodeRole } from '../topology/replies/node-role.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { GiveUpError, linkSignals } from '../waiters.ts';
-import { queryRole, openNode } from './node.ts';
+import { queryRole, openNode, type NodeEndpoint } from './node.ts';
 
 /** A node's role, and whether the existing connection turned out to be dead. */
 export interface RoleCheck {
@@ -21,7 +21,7 @@ export async function checkRoleOrDeadSocket(
   endpoint: Endpoint,
   signal: AbortSignal,
 ): Promise<RoleCheck> {
-  // The connection is new or the server is known to be slow, so a second handshake would only add to its load.
+  // A second handshake would only add to a slow server's load. The last attempt on this socket has the check.
   if (connection.outlastsTimeout) return { role: await queryRole(connection, endpoint), isDead: false };
   let isPending = true;
   const pending = queryRole(connection, endpoint).finally(() => {
@@ -36,6 +36,29 @@ export async function checkRoleOrDeadSocket(
   });
   // If the new connection fails, wait for the existing one, whose query has a timeout.
   return await Promise.race([firstResult, secondResult.catch(() => firstResult)]);
+}
+
+/**
+ * Without Sentinel, `select` queries the role on each connection before it returns one, and a silent one never gets past
+ * it. So the last attempt on a kept socket is checked first.
+ */
+export function withCheckBeforeSelect(
+  endpoint: NodeEndpoint,
+  signal: AbortSignal,
+  onDead: () => void,
+): NodeEndpoint {
+  const { select } = endpoint;
+  const openAndCheck = async (open: () => Promise<Connection>): Promise<Connection> => {
+    const connection = await open();
+    if (!connection.hasStoppedReplying || connection.outlastsTimeout) return connection;
+    // After an error, the query of `select` reports it.
+    const check = await checkRoleOrDeadSocket(connection, endpoint, signal).catch(() => undefined);
+    if (!check?.isDead) return connection;
+    connection.destroy();
+    onDead();
+    return await open();
+  };
+  return select ? { ...endpoint, select: (open) => select(() => openAndCheck(open)) } : endpoint;
 }
 
 /** Resolves after half of the command timeout, unless `pending` settles first. */

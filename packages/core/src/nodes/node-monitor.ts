@@ -8,7 +8,7 @@ import type { Unreachable } from '../topology/state/topology.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { SlowConnections, type RetriedEndpoint } from '../wire/slow/slow-connections.ts';
-import { checkRoleOrDeadSocket } from './dead-connection.ts';
+import { checkRoleOrDeadSocket, withCheckBeforeSelect } from './dead-connection.ts';
 import { nodeFailure, openNodeForQuery } from './node.ts';
 
 /**
@@ -52,7 +52,7 @@ export class NodeMonitor {
     onStaleSockets: (reason: StaleSocketReason) => void,
   ) {
     const slowConnections = new SlowConnections(this.#closing.signal);
-    this.#endpoint = () => ({ ...endpoint(), slowConnections });
+    this.#endpoint = () => ({ ...endpoint(), slowConnections, checksLastAttempt: true });
     this.#rate = rate;
     this.#info = info;
     this.#idleMs = idleMs;
@@ -115,7 +115,7 @@ export class NodeMonitor {
   async #queryRole(mayRetry = this.#failures === 0): Promise<NodeRole | Unreachable> {
     const endpoint = this.#endpoint();
     try {
-      this.#connection ??= this.#pollOnClose(await openNodeForQuery(endpoint, this.#closing.signal));
+      this.#connection ??= this.#pollOnClose(await this.#open(endpoint));
       const connection = this.#connection;
       const info = this.#queryInfo(connection, endpoint);
       const { role, isDead } = await checkRoleOrDeadSocket(connection, endpoint, this.#closing.signal);
@@ -136,6 +136,12 @@ export class NodeMonitor {
       if (shouldRetry) return await this.#queryRole(false);
       return { kind: 'unreachable', error: nodeFailure(error, endpoint) };
     }
+  }
+
+  #open(endpoint: Endpoint): Promise<Connection> {
+    const { signal } = this.#closing;
+    const onDead = (): void => this.#onStaleSockets('dead');
+    return openNodeForQuery(withCheckBeforeSelect(endpoint, signal, onDead), signal);
   }
 
   async #queryInfo(connection: Connection, { fallbacks }: Endpoint): Promise<string | undefined> {

@@ -91,6 +91,11 @@ export class Connection {
     return this.#slowConnections?.waitsForReply(this.#resp, this.#endpoint) ?? false;
   }
 
+  /** Whether the socket has had replies, but none in time since an earlier attempt timed out on it. */
+  get hasStoppedReplying(): boolean {
+    return this.#resp.hasReceivedData && this.#resp.keptSince !== undefined;
+  }
+
   /** Whether the server has been slow recently, so that this socket is worth keeping for the next attempt. */
   get isServerSlow(): boolean {
     return this.#slowConnections?.wasSlow(this.#endpoint) ?? false;

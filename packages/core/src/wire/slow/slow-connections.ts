@@ -18,11 +18,13 @@ import { maxWaitMs, recordDelay, replyWaitMs, type Slowness } from './slowness.t
 export interface RetriedEndpoint extends Endpoint {
   /** Applies only to TLS. */
   readonly slowConnections?: SlowConnections | undefined;
+  /** Whether the caller checks for a dead connection in each attempt whose timeout closes the socket. */
+  readonly checksLastAttempt?: boolean;
 }
 
 /** One attempt to use a server. */
 export interface ConnectionRequest {
-  readonly endpoint: Endpoint;
+  readonly endpoint: RetriedEndpoint;
   /** A socket that may have logged in must not serve an attempt without a password. */
   readonly hasPassword: boolean;
   /** Nor may it serve another user, because it stays logged in if the server does not need that user's password. */
@@ -31,7 +33,7 @@ export interface ConnectionRequest {
 }
 
 export function requestOf(
-  endpoint: Endpoint,
+  endpoint: RetriedEndpoint,
   { username, password }: StaticCredentials,
   signal: AbortSignal,
 ): ConnectionRequest {
@@ -106,10 +108,14 @@ export class SlowConnections {
     const isCancelled = (): boolean => signal.aborted && !hasStoppedWaiting(signal);
     connection.keptSince ??= now();
     const leftMs = connection.keptSince + this.#maxWaitMs - now();
-    const isUseless = connection.isClosed || leftMs <= 0 || this.#slowBackends.has(endpoint);
-    if (isUseless || isCancelled() || this.#closing.aborted) return connection.destroy();
+    const isOver = leftMs <= 0 || this.#slowBackends.has(endpoint);
+    const needsCheck = awaitsCheck(connection, request);
+    // That makes the next attempt the last one.
+    if (isOver && needsCheck) connection.keptSince = -Infinity;
+    if (connection.isClosed || (isOver && !needsCheck) || isCancelled() || this.#closing.aborted)
+      return connection.destroy();
     const onAbort = (): void => void (isCancelled() && destroy(entry));
-    const cancelTimer = after(leftMs, () => destroy(entry));
+    const cancelTimer = after(needsCheck ? this.#maxWaitMs : leftMs, () => destroy(entry));
     const remove = (): void => {
       cancelTimer();
       signal.removeEventListener('abort', onAbort);
@@ -183,10 +189,17 @@ export class SlowConnections {
  * that out only while the handshake is pending.
  */
 function mayContinue({ request: earlier, connection }: Entry, request: ConnectionRequest): boolean {
+  if (awaitsCheck(connection, earlier) && earlier.signal === request.signal) return true;
   if (earlier.hasPassword !== request.hasPassword) return false;
   if (earlier.username !== request.username && connection instanceof RespSocket) return false;
   if (earlier.signal === request.signal || !request.endpoint.mayBeBalanced?.()) return true;
   return earlier.signal.aborted && connection instanceof Handshake && !connection.isDone;
+}
+
+/** Only the check for a dead connection closes the clients' sockets, so a monitor's socket must not be closed without it. */
+function awaitsCheck(connection: Handshake | RespSocket, { endpoint, signal }: ConnectionRequest): boolean {
+  if (!endpoint.checksLastAttempt || signal.aborted || connection instanceof Handshake) return false;
+  return connection.hasReceivedData || !endpoint.mayBeBalanced?.();
 }
 
 function destroy({ connection, remove }: Entry): void {
