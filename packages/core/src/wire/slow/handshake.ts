@@ -2,7 +2,7 @@ import { now } from '../../clock.ts';
 import { SwitchmasterError } from '../../errors.ts';
 import { connectDeadline, dial, type Endpoint } from '../dial.ts';
 import { RespSocket } from '../resp-socket.ts';
-import { respondsToNewConnection } from './probe.ts';
+import { probe } from './probe.ts';
 
 /** A TLS connection that is being opened. Once TCP has connected, a timeout ends only the wait for it. */
 export class Handshake {
@@ -75,7 +75,7 @@ export class Handshake {
     const probing = new AbortController();
     const cancelTimeout = connectDeadline(endpoint.connectTimeoutMs, () => this.#rejectWait?.(timeout));
     if (endpoint.mayBeBalanced?.())
-      void respondsToNewConnection(endpoint, probing.signal).then((responds) => responds && onStuck());
+      void probe(endpoint, probing.signal).then((result) => result === 'responded' && onStuck());
     return () => {
       cancelTimeout();
       probing.abort();

@@ -1,5 +1,4 @@
 import { now, sleep } from '../../clock.ts';
-import { isSilence } from '../../errors.ts';
 import { dial, type Endpoint } from '../dial.ts';
 
 /** The fatal TLS alert `user_canceled`. A server closes the connection when it reads it, without using its key. */
@@ -9,27 +8,40 @@ const cancelAlert = Buffer.from([0x15, 0x03, 0x01, 0x00, 0x02, 0x02, 0x5a]);
 const minGraceMs = 100;
 
 /**
- * Resolves with `true` once an address has responded to a new connection, and an earlier handshake or reply has had time
- * to complete. A server handles connections in order. So if that is still pending, its connection leads to another server
- * behind a load balancer, or was dropped.
+ * - `silent`: the address has not responded, or a local error has prevented the connection.
+ * - `responded`: it has, and the earlier handshake or reply is still pending after the grace period.
+ * - `inconclusive`: it has, but the wait has ended during the grace period.
  */
-export async function respondsToNewConnection(endpoint: Endpoint, signal: AbortSignal): Promise<boolean> {
+export type ProbeResult = 'silent' | 'responded' | 'inconclusive';
+
+/**
+ * Opens a TCP connection that costs the server no handshake. Abort `signal` when the wait for an earlier handshake or reply
+ * ends. A server handles connections in order. So if the address responds first, the earlier connection is stuck or leads
+ * to another server, unless a router has responded.
+ */
+export async function probe(endpoint: Endpoint, signal: AbortSignal): Promise<ProbeResult> {
   const startedAt = now();
-  if (!(await closesOnAlert(endpoint, signal))) return false;
+  if (!(await closesOnAlert(endpoint, signal))) return 'silent';
   await sleep(Math.max(minGraceMs, now() - startedAt), signal);
-  return !signal.aborted;
+  return signal.aborted ? 'inconclusive' : 'responded';
 }
 
 async function closesOnAlert(endpoint: Endpoint, signal: AbortSignal): Promise<boolean> {
-  const lookup = endpoint.tls?.lookup ?? endpoint.lookup;
   try {
-    const socket = await dial({ ...endpoint, tls: undefined, lookup }, signal);
+    const socket = await dial({ ...endpoint, skipsHandshake: true }, signal);
     signal.addEventListener('abort', () => socket.destroy());
     if (signal.aborted) socket.destroy();
     socket.resume().write(cancelAlert);
     await new Promise((resolve) => socket.once('close', resolve));
-    return true;
+    return !signal.aborted;
   } catch (error) {
-    return !isSilence(error as Error);
+    return isRejectedByPeer((error as Error).cause);
   }
+}
+
+/** A DNS lookup can fail with the same codes. If a host name has several addresses, each has its own error. */
+function isRejectedByPeer(cause: unknown): boolean {
+  if (cause instanceof AggregateError) return cause.errors.some(isRejectedByPeer);
+  const { code, syscall } = Object(cause) as NodeJS.ErrnoException;
+  return syscall === 'connect' && (code === 'ECONNREFUSED' || code === 'ECONNRESET');
 }

@@ -1,7 +1,7 @@
 import { addressKey } from '../../address.ts';
 import { after, now } from '../../clock.ts';
 import type { Endpoint } from '../dial.ts';
-import { respondsToNewConnection } from './probe.ts';
+import { probe } from './probe.ts';
 import { maxWaitMs } from './slowness.ts';
 
 /**
@@ -43,7 +43,7 @@ export class SlowBackends {
     const key = addressKey(endpoint.address);
     if (now() < (this.#nextProbeAt.get(key) ?? 0) || this.has(endpoint)) return;
     this.#nextProbeAt.set(key, Infinity);
-    const responds = await respondsToNewConnection(endpoint, signal);
+    const responds = (await probe(endpoint, signal)) === 'responded';
     this.#nextProbeAt.set(key, responds ? now() + maxWaitMs : 0);
     if (responds) this.#knownUntil.set(key, now() + endpoint.commandTimeoutMs);
   }
