@@ -23,7 +23,7 @@ describe('a slow handshake', () => {
     for (let count = 0; count < 4; count++) await handshakeTimesOut(open);
     relay.resume();
     await works(open);
-    expect([relay.handshakes, relay.probes]).toEqual([1, 0]);
+    expect(relay.handshakes).toBe(1);
   });
 
   it('serves another user, because it has not logged in', async () => {

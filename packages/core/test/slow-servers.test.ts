@@ -411,14 +411,20 @@ describe('the link to a sentinel', () => {
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });
 
-  it('does not probe an address that the other sentinels list', async () => {
+  it('assumes no load balancer at an address that the other sentinels list', async () => {
     const fakes = await startTlsFakes({ sentinels: 2, sentinel: { tls: certificate } });
-    const { relay, resolver } = await through(fakes, at(fakes.addresses, 1), { sentinel });
+    const { relay, resolver } = await through(fakes, at(fakes.addresses, 1), {
+      sentinel,
+      isStalled: false,
+      connectTimeoutMs: 500,
+    });
     await resolver.master(within(20_000));
+    await until(() => resolver.topology.sentinels.every(({ state }) => state === 'connected'));
+    Object.assign(relay, { isStalled: true, onProbe: 'close', handshakes: 0, probes: 0 });
+    at(fakes.sentinels, 1).dropConnections();
+    await until(() => relay.probes > 0);
     await afterSeveralTimeouts();
-    relay.probes = 0;
-    await afterSeveralTimeouts();
-    expect([relay.handshakes, relay.probes]).toEqual([1, 0]);
+    expect(relay.handshakes).toBe(1);
   });
 });
 

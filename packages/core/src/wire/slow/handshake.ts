@@ -2,7 +2,7 @@ import { now } from '../../clock.ts';
 import { SwitchmasterError } from '../../errors.ts';
 import { connectDeadline, dial, type Endpoint } from '../dial.ts';
 import { RespSocket } from '../resp-socket.ts';
-import { probe } from './probe.ts';
+import { probe, type ProbeResult } from './probe.ts';
 
 /** A TLS connection that is being opened. Once TCP has connected, a timeout ends only the wait for it. */
 export class Handshake {
@@ -13,6 +13,8 @@ export class Handshake {
   readonly #result: Promise<RespSocket>;
   #socket: RespSocket | undefined;
   #hasFailed = false;
+  /** What its probes have shown. After `router`, there are no more. */
+  #path: 'unknown' | 'silent' | 'router' = 'unknown';
   #timeout: SwitchmasterError | undefined;
   #rejectWait: ((error: Error) => void) | undefined;
 
@@ -44,7 +46,11 @@ export class Handshake {
   }
 
   /** Waits for up to the connect timeout. Resolves with `undefined` if a new connection would be ready sooner. */
-  async wait(endpoint: Endpoint, signal: AbortSignal): Promise<RespSocket | undefined> {
+  async wait(
+    endpoint: Endpoint,
+    signal: AbortSignal,
+    countsFirstResponse: () => boolean,
+  ): Promise<RespSocket | undefined> {
     const onAbort = (): void =>
       this.#rejectWait?.(new SwitchmasterError('CLOSED', 'The connection attempt was cancelled.'));
     let stopWaiting: (() => void) | undefined;
@@ -55,7 +61,9 @@ export class Handshake {
         this.#result.then(resolve, reject);
         if (signal.aborted) onAbort();
         else if (this.#timeout && !this.#socket)
-          stopWaiting = this.#waitAgain(endpoint, this.#timeout, () => resolve(undefined));
+          stopWaiting = this.#waitAgain(endpoint, this.#timeout, countsFirstResponse, () =>
+            resolve(undefined),
+          );
       });
     } finally {
       stopWaiting?.();
@@ -71,11 +79,22 @@ export class Handshake {
   }
 
   /** Reports the timeout again after the same time. Returns a function that cancels the wait. */
-  #waitAgain(endpoint: Endpoint, timeout: Error, onStuck: () => void): () => void {
+  #waitAgain(
+    endpoint: Endpoint,
+    timeout: Error,
+    countsFirstResponse: () => boolean,
+    onStuck: () => void,
+  ): () => void {
     const probing = new AbortController();
     const cancelTimeout = connectDeadline(endpoint.connectTimeoutMs, () => this.#rejectWait?.(timeout));
-    if (endpoint.mayBeBalanced?.())
-      void probe(endpoint, probing.signal).then((result) => result === 'responded' && onStuck());
+    // A response after silence shows that the path works again. A router can send any other without asking the server.
+    const onResult = (result: ProbeResult): void => {
+      if (result === 'silent') this.#path = 'silent';
+      if (result !== 'responded') return;
+      if (this.#path === 'silent' || countsFirstResponse()) onStuck();
+      else this.#path = 'router';
+    };
+    if (this.#path !== 'router') void probe(endpoint, probing.signal).then(onResult);
     return () => {
       cancelTimeout();
       probing.abort();

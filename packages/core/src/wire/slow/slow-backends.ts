@@ -16,6 +16,18 @@ export class SlowBackends {
   readonly #knownUntil = new Map<string, number>();
   /** When a late reply may cause the next probe, by address key. One at a time is enough for all requests. */
   readonly #nextProbeAt = new Map<string, number>();
+  /** Until when a response to a handshake's first probe has last counted, by address key. */
+  readonly #countedUntil = new Map<string, number>();
+
+  /** Such a response may come from a router. So it counts only once in a while, for all handshakes that are waiting. */
+  countsFirstResponse({ address, connectTimeoutMs, mayBeBalanced }: Endpoint): boolean {
+    if (!mayBeBalanced?.()) return false;
+    const key = addressKey(address);
+    const until = this.#countedUntil.get(key) ?? -Infinity;
+    if (now() < until + maxWaitMs) return now() < until;
+    this.#countedUntil.set(key, now() + connectTimeoutMs);
+    return true;
+  }
 
   has({ address }: Endpoint): boolean {
     return now() < (this.#knownUntil.get(addressKey(address)) ?? 0);

@@ -162,8 +162,10 @@ export class SlowConnections {
     const { endpoint, signal } = request;
     this.#awaited.set(handshake, addressKey(endpoint.address));
     try {
-      const socket = await handshake.wait(endpoint, signal);
-      if (!socket) this.#slowBackends.add(endpoint);
+      const socket = await handshake.wait(endpoint, signal, () =>
+        this.#slowBackends.countsFirstResponse(endpoint),
+      );
+      if (!socket && endpoint.mayBeBalanced?.()) this.#slowBackends.add(endpoint);
       return socket;
     } catch (error) {
       this.keep(handshake, request);
