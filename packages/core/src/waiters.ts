@@ -87,11 +87,11 @@ function abortError(signal: AbortSignal | undefined, diagnose: () => Switchmaste
   });
 }
 
-/** Returns a signal that aborts when either input does. Call `unlink` to remove its listeners. */
+/** Returns a signal that aborts when either input does, or at `abort()`. Call `unlink` to remove its listeners. */
 export function linkSignals(
   one: AbortSignal | undefined,
   other: AbortSignal,
-): { signal: AbortSignal; unlink: () => void } {
+): { signal: AbortSignal; unlink: () => void; abort: (reason: Error) => void } {
   const controller = new AbortController();
   const signals = one ? [one, other] : [other];
   const cleanups = signals.map((signal) => {
@@ -100,7 +100,11 @@ export function linkSignals(
     signal.addEventListener('abort', abort);
     return () => signal.removeEventListener('abort', abort);
   });
-  return { signal: controller.signal, unlink: () => cleanups.forEach((remove) => remove()) };
+  return {
+    signal: controller.signal,
+    unlink: () => cleanups.forEach((remove) => remove()),
+    abort: (reason) => controller.abort(reason),
+  };
 }
 
 /** Resolves like `work` unless `signal` aborts first. A result that arrives after the abort is passed to `discard`. */

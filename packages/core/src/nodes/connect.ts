@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
 import { after, sleep, keepProcessAlive } from '../clock.ts';
 import { isTransient, type SwitchmasterError } from '../errors.ts';
-import { linkSignals, throwIfAborted } from '../waiters.ts';
+import { GiveUpError, linkSignals, throwIfAborted } from '../waiters.ts';
 import { backoff } from '../wire/backoff.ts';
 import { markAddress, markAuthenticated } from '../wire/socket-address.ts';
 import { withoutLogin } from './anonymous.ts';
@@ -38,13 +38,16 @@ export interface DialRequest {
   readonly onRetry?: ((error: SwitchmasterError) => void) | undefined;
 }
 
+/** Tells the slow connections that a call has left behind, as to a replica, that it makes no further attempt. */
+const callEnded = new GiveUpError();
+
 /** Retries until a node with the requested role replies; see {@link Resolver.connect}. */
 export async function connect(
   context: DialContext,
   request: DialRequest,
   userSignal: AbortSignal | undefined,
 ): Promise<Socket> {
-  const { signal, unlink } = linkSignals(userSignal, context.closing);
+  const { signal, unlink, abort } = linkSignals(userSignal, context.closing);
   const releaseProcess = keepProcessAlive();
   try {
     const result = request.attempt
@@ -59,6 +62,7 @@ export async function connect(
   } finally {
     releaseProcess();
     unlink();
+    abort(callEnded);
   }
 }
 
@@ -71,12 +75,13 @@ async function attempt(
   request: DialRequest,
   // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option names.
   { silentMs, waits, timeoutMs = silentMs, onWaiting = waits }: Attempt,
-  userSignal: AbortSignal,
+  callSignal: AbortSignal,
 ): Promise<DialSuccess> {
   const timeout = new AbortController();
   const onTimeout = (): void =>
     timeout.abort(new DOMException('The node did not reply in time.', 'TimeoutError'));
-  const { signal, unlink } = linkSignals(userSignal, timeout.signal);
+  // The link stays, so that the end of the call reaches this signal too.
+  const { signal } = linkSignals(callSignal, timeout.signal);
   let cancelTimeout: (() => void) | undefined;
   let lastMessage: string | undefined;
   const checkTarget = (): NodeAddress | undefined => {
@@ -103,7 +108,6 @@ async function attempt(
     return await dialWithRetries(attemptContext, request, signal);
   } finally {
     cancelTimeout?.();
-    unlink();
   }
 }
 

@@ -105,16 +105,20 @@ export class SlowConnections {
   /** Keeps a connection until the next attempt takes it, its request is cancelled, or the limit has passed. */
   keep(connection: Handshake | RespSocket, request: ConnectionRequest): void {
     const { endpoint, signal } = request;
-    const isCancelled = (): boolean => signal.aborted && !hasStoppedWaiting(signal);
     connection.keptSince ??= now();
     const leftMs = connection.keptSince + this.#maxWaitMs - now();
     const isOver = leftMs <= 0 || this.#slowBackends.has(endpoint);
     const needsCheck = awaitsCheck(connection, request);
     // That makes the next attempt the last one.
     if (isOver && needsCheck) connection.keptSince = -Infinity;
-    if (connection.isClosed || (isOver && !needsCheck) || isCancelled() || this.#closing.aborted)
+    if (
+      connection.isClosed ||
+      (isOver && !needsCheck) ||
+      isAbandoned(connection, request) ||
+      this.#closing.aborted
+    )
       return connection.destroy();
-    const onAbort = (): void => void (isCancelled() && destroy(entry));
+    const onAbort = (): void => void (isAbandoned(connection, request) && destroy(entry));
     const cancelTimer = after(needsCheck ? this.#maxWaitMs : leftMs, () => destroy(entry));
     const remove = (): void => {
       cancelTimer();
@@ -140,7 +144,7 @@ export class SlowConnections {
       else if (entry.key === key && mayContinue(entry, request)) {
         entry.remove();
         return entry.connection;
-      }
+      } else if (entry.key === key && hasFormerUser(entry, request)) destroy(entry);
     }
     return undefined;
   }
@@ -154,6 +158,8 @@ export class SlowConnections {
       };
       // Until its first reply, a dropped connection looks like a slow one. So that reply must not wait for the next attempt.
       if (!this.#awaited.has(handshake)) socket.ping();
+      for (const entry of this.#entries)
+        if (entry.connection === handshake && isAbandoned(handshake, entry.request)) destroy(entry);
     });
     return handshake;
   }
@@ -193,9 +199,28 @@ export class SlowConnections {
 function mayContinue({ request: earlier, connection }: Entry, request: ConnectionRequest): boolean {
   if (awaitsCheck(connection, earlier) && earlier.signal === request.signal) return true;
   if (earlier.hasPassword !== request.hasPassword) return false;
-  if (earlier.username !== request.username && connection instanceof RespSocket) return false;
+  if (hasFormerUser({ request: earlier, connection }, request)) return false;
   if (earlier.signal === request.signal || !request.endpoint.mayBeBalanced?.()) return true;
   return earlier.signal.aborted && connection instanceof Handshake && !connection.isDone;
+}
+
+/** Whether the socket may have logged in as a user that the credentials provider no longer returns. */
+function hasFormerUser(
+  { request: earlier, connection }: Pick<Entry, 'request' | 'connection'>,
+  request: ConnectionRequest,
+): boolean {
+  return (
+    connection instanceof RespSocket &&
+    earlier.hasPassword === request.hasPassword &&
+    earlier.username !== request.username
+  );
+}
+
+/** Whether the caller has cancelled, or has given up a connection that {@link mayContinue} gives to nobody else. */
+function isAbandoned(connection: Handshake | RespSocket, { endpoint, signal }: ConnectionRequest): boolean {
+  if (!signal.aborted) return false;
+  const isReady = connection instanceof RespSocket || connection.isDone;
+  return !hasStoppedWaiting(signal) || (isReady && endpoint.mayBeBalanced?.() === true);
 }
 
 /** Only the check for a dead connection closes the clients' sockets, so a monitor's socket must not be closed without it. */
