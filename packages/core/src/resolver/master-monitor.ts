@@ -35,6 +35,7 @@ import type { GuardSettings } from '../guard/types.ts';
 import { Readers } from '../nodes/readers.ts';
 import { CommandFallbacks } from '../wire/command-fallbacks.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
+import { usesOnlyPlainText } from '../wire/plain-text-fallback.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { CutOffTimeout } from './cut-off-timeout.ts';
 import { FailoverTrace } from './failover-trace.ts';
@@ -294,13 +295,23 @@ export class MasterMonitor {
     this.#subscribers.forEach((subscriber) => subscriber.onStaleSockets(address, 'address-reused'));
   }
 
+  /** If only the URL implies TLS for the nodes, their connections show whether they use it. */
+  #withCurrentTls(topology: Topology): Topology {
+    const { plainText } = this.#options.node;
+    if (!plainText) return topology;
+    const usesTls = !usesOnlyPlainText(plainText);
+    return usesTls === topology.settings.usesTls
+      ? topology
+      : { ...topology, settings: { ...topology.settings, usesTls } };
+  }
+
   #process(observation: Observation): void {
     const at = now();
     const before = this.#topology;
     const acknowledgedThrough = this.#acknowledgements.through;
     // The age is read after `at`, so that a stall in between can only make an event seem older.
     const dated = observation.type === 'notice' ? { ...observation, lateMs: maxEventAgeMs() } : observation;
-    const [topology, changes] = step(before, dated, at);
+    const [topology, changes] = step(this.#withCurrentTls(before), dated, at);
     this.#topology = topology;
     this.#confirmed = undefined;
     this.#cutOff.update(topology);

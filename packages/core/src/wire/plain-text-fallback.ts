@@ -44,6 +44,11 @@ function mayFallBack({ usesTls }: PlainTextFallback): boolean {
   return ![...usesTls.values()].includes(true);
 }
 
+/** Whether nodes have fallen back to plain text, and none has used TLS. */
+export function usesOnlyPlainText(plainText: PlainTextFallback): boolean {
+  return plainText.usesTls.size > 0 && mayFallBack(plainText);
+}
+
 /** Whether the last connection to this node fell back to plain text, and the next one still may. */
 export function hasFallenBack({ plainText, address }: Endpoint): boolean {
   return plainText?.usesTls.get(addressKey(address)) === false && mayFallBack(plainText);
