@@ -93,7 +93,7 @@ function serverConnection(connection: Connection, endpoint: Endpoint): ServerCon
       }),
     subscribe: async (channels, onMessage) => {
       const rejection = await keepingAlive(connection.subscribe(channels, onMessage));
-      if (rejection) throw connection.rejectionError(rejection, ['SUBSCRIBE']);
+      if (rejection) throw connection.login.rejectionError(rejection, ['SUBSCRIBE']);
     },
     onClose: (listener) => connection.onClose(listener),
     close,

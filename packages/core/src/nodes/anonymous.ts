@@ -8,7 +8,7 @@ export async function withoutLogin(
   checked: DialSuccess,
   signal: AbortSignal,
 ): Promise<DialSuccess | DialFailure> {
-  if (!checked.connection.hasPassword) return checked;
+  if (!checked.connection.login.hasPassword) return checked;
   const { peer } = checked.connection;
   try {
     const connection = await Connection.open(

@@ -54,7 +54,7 @@ export async function connect(
       ? await attempt(context, request, request.attempt, signal)
       : await dialWithRetries(context, request, signal);
     const socket = markAddress(result.connection.detach(), result.address);
-    markAuthenticated(socket, !request.anonymous && result.connection.hasPassword);
+    markAuthenticated(socket, !request.anonymous && result.connection.login.hasPassword);
     markRunId(socket, result.role.instance?.runId);
     context.trackSocket(socket, request.role);
     if (request.role === 'replica') allowRelease(socket, result.connection, context);

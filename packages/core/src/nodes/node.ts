@@ -34,7 +34,7 @@ export function openNode(endpoint: NodeEndpoint, signal: AbortSignal): Promise<C
 async function openAuthenticated(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
   const connection = await Connection.open(endpoint, signal);
   try {
-    await connection.authenticate();
+    await connection.login.authenticate();
     return connection;
   } catch (error) {
     connection.destroy();
@@ -46,7 +46,7 @@ async function openAuthenticated(endpoint: Endpoint, signal: AbortSignal): Promi
 export function openNodeForQuery(endpoint: NodeEndpoint, signal: AbortSignal): Promise<Connection> {
   const open = async (): Promise<Connection> => {
     const connection = await Connection.open(endpoint, signal);
-    connection.startAuthentication();
+    connection.login.start();
     return connection;
   };
   return endpoint.select?.(open) ?? open();
@@ -94,7 +94,7 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
     return { ...role, instance };
   } catch (error) {
     if (isSwitchmasterError(error)) throw error;
-    if (isAuthError(error)) throw connection.rejectionError(error, ['ROLE']);
+    if (isAuthError(error)) throw connection.login.rejectionError(error, ['ROLE']);
     // An error reply such as `-BUSY` may be transient. A malformed reply does not come from Redis.
     const code = error instanceof ReplyError ? 'MASTER_UNREACHABLE' : 'PROTOCOL_ERROR';
     const message = `ROLE failed on ${describeEndpoint(endpoint)}: ${connection.redact(error as Error)}`;

@@ -71,7 +71,7 @@ export class Link {
       return parseReport(replies);
     } catch (error) {
       const deniedQuery = isAuthError(error) && queries[replies.indexOf(error)];
-      if (deniedQuery) throw connection.rejectionError(error, deniedQuery.variants[0]);
+      if (deniedQuery) throw connection.login.rejectionError(error, deniedQuery.variants[0]);
       const message = toSentence(
         `${describeEndpoint(this.endpoint)} sent an invalid reply for master '${name}': ${connection.redact(error as Error)}`,
       );
@@ -85,7 +85,7 @@ export class Link {
     const connection = this.#state.session.commands;
     const replies = await connection.requestAll(commands);
     const at = replies.findIndex(isAuthError);
-    if (at >= 0) throw connection.rejectionError(replies[at] as ReplyError, commands[at] ?? []);
+    if (at >= 0) throw connection.login.rejectionError(replies[at] as ReplyError, commands[at] ?? []);
     return replies;
   }
 

@@ -4,15 +4,15 @@ import { addressKey } from '../address.ts';
 import { deadline } from '../clock.ts';
 import { SwitchmasterError, toSentence, type SwitchmasterErrorCode } from '../errors.ts';
 import type { Query, Restriction } from '../auth/permissions.ts';
-import { currentCredentials, DynamicCredentials, type StaticCredentials } from '../auth/credentials.ts';
+import { currentCredentials, type StaticCredentials } from '../auth/credentials.ts';
 import { hasStoppedWaiting } from '../waiters.ts';
 import { dial, describeEndpoint, describeTlsError, hasReplied, reset, type Endpoint } from './dial.ts';
 import { connectWithFallback } from './plain-text-fallback.ts';
 import { RespSocket } from './resp-socket.ts';
-import { commandName, isAuthError, isUnsupportedOrDenied, isNoPasswordSet, type Command } from './command.ts';
-import { handshakeError, restriction, warnPasswordUnused } from './handshake-errors.ts';
+import { commandName, type Command } from './command.ts';
+import { restriction } from './handshake-errors.ts';
+import { Login } from './login.ts';
 import { redactDecoderError, redactServerText } from './redact.ts';
-import { isSentinelUser, recordSentinelUser } from '../auth/sentinel-users.ts';
 import { ReplyError, type Reply } from './resp/reply.ts';
 import { requestOf, type RetriedEndpoint, type SlowConnections } from './slow/slow-connections.ts';
 
@@ -23,16 +23,14 @@ const detached = new SwitchmasterError('CLOSED', 'The socket was detached from t
 export class Connection {
   /** The remote IP address and port. A closed socket no longer has them. */
   readonly peer: string | undefined;
+  readonly login: Login;
   readonly #endpoint: Endpoint;
   readonly #credentials: StaticCredentials;
   readonly #socket: Socket;
   readonly #resp: RespSocket;
   readonly #signal: AbortSignal;
-  /** The `AUTH` that {@link startAuthentication} has sent, until it succeeds. */
-  #authentication: Promise<void> | undefined;
   /** `undefined` unless the socket can serve another attempt. */
   #slowConnections: SlowConnections | undefined;
-  #isResp3 = false;
   /** Whether the socket belongs to {@link SlowConnections} now. */
   #isKept = false;
   #closedBy: Error | undefined;
@@ -61,6 +59,7 @@ export class Connection {
     const { socket } = resp;
     this.#endpoint = endpoint;
     this.#credentials = credentials;
+    this.login = new Login(endpoint, credentials, (command) => this.#send([command], 1, false));
     this.#socket = socket;
     this.peer = socket.remoteAddress && `${socket.remoteAddress} ${socket.remotePort}`;
     this.#resp = resp;
@@ -80,10 +79,6 @@ export class Connection {
   /** When data was last received. */
   get lastByteAt(): number {
     return this.#resp.lastByteAt;
-  }
-
-  get hasPassword(): boolean {
-    return this.#credentials.password !== undefined;
   }
 
   /** Whether the socket stays open for the next attempt if a command that is sent now times out. */
@@ -117,10 +112,7 @@ export class Connection {
 
   /** Sends several commands in one write. Error replies are returned, not thrown. */
   requestAll(commands: readonly Command[]): Promise<Reply[]> {
-    const replies = this.#send(commands, commands.length, false);
-    if (this.#authentication === undefined) return replies;
-    replies.catch(() => {});
-    return this.#authentication.then(() => replies);
+    return this.login.ifAccepted(this.#send(commands, commands.length, false));
   }
 
   /** Subscribes to channels. Resolves when all are confirmed, or with the error reply if the server denies it. */
@@ -131,88 +123,9 @@ export class Connection {
     const command = ['SUBSCRIBE', ...channels];
     this.#onMessage = onMessage;
     // With RESP2, a subscribed socket accepts no login.
-    if (!this.#isResp3) this.#slowConnections = undefined;
+    if (!this.login.isResp3) this.#slowConnections = undefined;
     const replies = await this.#send([command], channels.length, true);
     return replies.find((reply) => reply instanceof ReplyError);
-  }
-
-  /** Like {@link authenticate}, but saves a round trip: the next requests follow at once, and fail with its error. */
-  startAuthentication(): void {
-    if (!this.hasPassword) return;
-    this.#authentication = this.authenticate();
-    this.#authentication.then(
-      () => (this.#authentication = undefined),
-      () => {},
-    );
-  }
-
-  /** Sends `AUTH` if there is a password. A server that requires no password is not an error. */
-  async authenticate(): Promise<void> {
-    const { username, password, isShared } = this.#credentials;
-    if (password === undefined) return;
-    const user = username === undefined ? [] : [username];
-    const command = ['AUTH', ...user, password];
-    const [reply] = await this.#send([command], 1, false);
-    if (!(reply instanceof ReplyError)) return this.#accepted(this.#credentials);
-    if (isShared && isNoPasswordSet(reply)) return;
-    // The reply to the next command shows whether the sentinel needs other credentials.
-    if (this.#mayRetryWithoutCredentials(this.#credentials) && isAuthError(reply)) return;
-    if (!isNoPasswordSet(reply) && !(await this.#isForSentinelsOnly(reply)))
-      throw this.rejectionError(reply, command);
-    warnPasswordUnused(this.#endpoint);
-  }
-
-  /** Sends `HELLO 3` with the credentials. Returns whether the server supports RESP3. If not, call `authenticate()`. */
-  async hello(credentials: StaticCredentials = this.#credentials): Promise<boolean> {
-    const { username = 'default', password } = credentials;
-    const auth = password === undefined ? [] : ['AUTH', username, password];
-    const command = ['HELLO', 3, ...auth, 'SETNAME', 'switchmaster'];
-    const [reply] = await this.requestAll([command]);
-    if (!(reply instanceof ReplyError)) {
-      this.#accepted(credentials);
-      this.#isResp3 = true;
-      return true;
-    }
-    const error: unknown = reply;
-    if (isUnsupportedOrDenied(error) || isNoPasswordSet(reply)) return false;
-    // Some servers reply NOAUTH even though `HELLO` included the password.
-    if (password !== undefined && reply.code === 'NOAUTH') return false;
-    if (this.#mayRetryWithoutCredentials(credentials) && isAuthError(reply)) return this.hello({});
-    throw this.rejectionError(reply, command);
-  }
-
-  /**
-   * Allowed only for sentinels. On a node, the client would run as the `default` user, which may have more permissions
-   * than its own user.
-   */
-  #mayRetryWithoutCredentials({ isShared = false }: StaticCredentials): boolean {
-    return isShared && this.#endpoint.kind === 'sentinel';
-  }
-
-  #accepted(credentials: StaticCredentials): void {
-    if (credentials.isShared && this.#endpoint.kind === 'sentinel') recordSentinelUser(credentials);
-  }
-
-  /**
-   * Whether the URL's user exists only on the sentinels, and this node needs no password. A wrong password or a mistyped
-   * username must still fail, or the client would run as the `default` user.
-   */
-  async #isForSentinelsOnly(refusal: ReplyError): Promise<boolean> {
-    const { username, isShared } = this.#credentials;
-    if (!isShared || username === undefined || !isSentinelUser(this.#credentials)) return false;
-    // Servers before Redis 6 have no users.
-    if (/wrong number of arguments/i.test(refusal.message)) return true;
-    const [user] = await this.#send([['ACL', 'GETUSER', username]], 1, false).catch(() => []);
-    return user === null;
-  }
-
-  /** Builds the error for a rejected command, and reports rejected credentials to their source. */
-  rejectionError(reply: ReplyError, command: Command): SwitchmasterError {
-    const error = handshakeError(this.#endpoint, reply, command, this.redact(reply), this.hasPassword);
-    const { credentials } = this.#endpoint;
-    if (error.code === 'AUTH_REFUSED' && credentials instanceof DynamicCredentials)
-      credentials.onRejected(this.#credentials);
-    return error;
   }
 
   restriction(query: Query, reply: ReplyError): Restriction {

@@ -11,7 +11,7 @@ test('a node gets TLS if another node has used TLS while its plain-text PING was
         tls,
         requestAll,
         destroy: () => destroy(port),
-        rejectionError: () => new Error('rejected'),
+        login: { rejectionError: () => new Error('rejected') },
       }),
     );
 

@@ -7,7 +7,7 @@ import { ReplyError, type Reply } from './resp/reply.ts';
 
 interface ProbedConnection {
   requestAll(commands: readonly Command[]): Promise<Reply[]>;
-  rejectionError(reply: ReplyError, command: Command): Error;
+  readonly login: { rejectionError(reply: ReplyError, command: Command): Error };
   destroy(): void;
 }
 
@@ -66,7 +66,7 @@ async function answersPing(connection: ProbedConnection, endpoint: Endpoint): Pr
   // The server closes the connection after these replies, so a later command would not show the reason.
   if (!/^(DENIED|ERR max number of clients)/.test(reply.message)) return true;
   connection.destroy();
-  throw connection.rejectionError(reply, ['PING']);
+  throw connection.login.rejectionError(reply, ['PING']);
 }
 
 let hasWarned = false;
