@@ -14,7 +14,7 @@ import { restriction } from './handshake-errors.ts';
 import { Login } from './login.ts';
 import { redactDecoderError, redactServerText } from './redact.ts';
 import { ReplyError, type Reply } from './resp/reply.ts';
-import { requestOf, type RetriedEndpoint, type SlowConnections } from './slow/slow-connections.ts';
+import type { RetriedEndpoint, SlowConnections } from './slow/slow-connections.ts';
 
 /** Shared, because capturing a stack trace would add to the cost of every client's connection. */
 const detached = new SwitchmasterError('CLOSED', 'The socket was detached from this connection.');
@@ -43,7 +43,7 @@ export class Connection {
     const connect = async (target: RetriedEndpoint): Promise<Connection> => {
       const resp =
         target.tls && target.slowConnections
-          ? await target.slowConnections.open(requestOf(target, credentials, signal))
+          ? await target.slowConnections.open({ endpoint: target, credentials, signal })
           : new RespSocket(await dial(target, signal), target.replyLimits);
       return new Connection(target, credentials, resp, signal);
     };
@@ -206,7 +206,11 @@ export class Connection {
   #passSocketOn(): void {
     this.#isKept = true;
     this.#resp.listener = undefined;
-    this.#slowConnections?.keep(this.#resp, requestOf(this.#endpoint, this.#credentials, this.#signal));
+    this.#slowConnections?.keep(this.#resp, {
+      endpoint: this.#endpoint,
+      credentials: this.#credentials,
+      signal: this.#signal,
+    });
   }
 
   #closedLocally(): Error {
@@ -217,6 +221,7 @@ export class Connection {
     if (this.#closedBy) return Promise.reject(this.#closedBy);
     return new Promise((resolve, reject) => {
       const { commandTimeoutMs } = this.#endpoint;
+      this.#slowConnections?.recordCommand(this.#resp, this.#endpoint);
       const { outlastsTimeout } = this;
       const stopWatching = outlastsTimeout ? this.#slowConnections?.watchReply(this.#endpoint) : undefined;
       const cancelDeadline = deadline(commandTimeoutMs, () => {

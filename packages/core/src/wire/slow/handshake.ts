@@ -2,7 +2,10 @@ import { now } from '../../clock.ts';
 import { SwitchmasterError } from '../../errors.ts';
 import { connectDeadline, dial, type Endpoint } from '../dial.ts';
 import { RespSocket } from '../resp-socket.ts';
+import type { Path } from './decisions.ts';
 import { probe, type ProbeResult } from './probe.ts';
+
+type RecordProbe = (path: Path, result: ProbeResult) => Path;
 
 /** A TLS connection that is being opened. Once TCP has connected, a timeout ends only the wait for it. */
 export class Handshake {
@@ -13,8 +16,7 @@ export class Handshake {
   readonly #result: Promise<RespSocket>;
   #socket: RespSocket | undefined;
   #hasFailed = false;
-  /** What its probes have shown. After `router`, there are no more. */
-  #path: 'unknown' | 'silent' | 'router' = 'unknown';
+  #path: Path = 'unknown';
   #timeout: SwitchmasterError | undefined;
   #rejectWait: ((error: Error) => void) | undefined;
 
@@ -49,7 +51,7 @@ export class Handshake {
   async wait(
     endpoint: Endpoint,
     signal: AbortSignal,
-    countsFirstResponse: () => boolean,
+    recordProbe: RecordProbe,
   ): Promise<RespSocket | undefined> {
     const onAbort = (): void =>
       this.#rejectWait?.(new SwitchmasterError('CLOSED', 'The connection attempt was cancelled.'));
@@ -61,9 +63,7 @@ export class Handshake {
         this.#result.then(resolve, reject);
         if (signal.aborted) onAbort();
         else if (this.#timeout && !this.#socket)
-          stopWaiting = this.#waitAgain(endpoint, this.#timeout, countsFirstResponse, () =>
-            resolve(undefined),
-          );
+          stopWaiting = this.#waitAgain(endpoint, this.#timeout, recordProbe, () => resolve(undefined));
       });
     } finally {
       stopWaiting?.();
@@ -79,20 +79,12 @@ export class Handshake {
   }
 
   /** Reports the timeout again after the same time. Returns a function that cancels the wait. */
-  #waitAgain(
-    endpoint: Endpoint,
-    timeout: Error,
-    countsFirstResponse: () => boolean,
-    onStuck: () => void,
-  ): () => void {
+  #waitAgain(endpoint: Endpoint, timeout: Error, recordProbe: RecordProbe, onStuck: () => void): () => void {
     const probing = new AbortController();
     const cancelTimeout = connectDeadline(endpoint.connectTimeoutMs, () => this.#rejectWait?.(timeout));
-    // A response after silence shows that the path works again. A router can send any other without asking the server.
     const onResult = (result: ProbeResult): void => {
-      if (result === 'silent') this.#path = 'silent';
-      if (result !== 'responded') return;
-      if (this.#path === 'silent' || countsFirstResponse()) onStuck();
-      else this.#path = 'router';
+      this.#path = recordProbe(this.#path, result);
+      if (this.#path === 'stuck') onStuck();
     };
     if (this.#path !== 'router') void probe(endpoint, probing.signal).then(onResult);
     return () => {

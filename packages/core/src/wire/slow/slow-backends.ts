@@ -1,7 +1,8 @@
 import { addressKey } from '../../address.ts';
 import { after, now } from '../../clock.ts';
 import type { Endpoint } from '../dial.ts';
-import { probe } from './probe.ts';
+import { pathAfterProbe, type Path } from './decisions.ts';
+import { probe, type ProbeResult } from './probe.ts';
 import { maxWaitMs } from './slowness.ts';
 
 /**
@@ -19,22 +20,23 @@ export class SlowBackends {
   /** Until when a response to a handshake's first probe has last counted, by address key. */
   readonly #countedUntil = new Map<string, number>();
 
-  /** Such a response may come from a router. So it counts only once in a while, for all handshakes that are waiting. */
-  countsFirstResponse({ address, connectTimeoutMs, mayBeBalanced }: Endpoint): boolean {
-    if (!mayBeBalanced?.()) return false;
-    const key = addressKey(address);
-    const until = this.#countedUntil.get(key) ?? -Infinity;
-    if (now() < until + maxWaitMs) return now() < until;
-    this.#countedUntil.set(key, now() + connectTimeoutMs);
-    return true;
-  }
-
   has({ address }: Endpoint): boolean {
     return now() < (this.#knownUntil.get(addressKey(address)) ?? 0);
   }
 
-  add({ address, connectTimeoutMs }: Endpoint): void {
-    this.#knownUntil.set(addressKey(address), now() + repeatedAttempts * connectTimeoutMs);
+  /** Returns what is known about the handshake after this probe. */
+  recordHandshakeProbe(endpoint: Endpoint, path: Path, result: ProbeResult): Path {
+    const at = now();
+    const key = addressKey(endpoint.address);
+    const mayBeBalanced = endpoint.mayBeBalanced?.() === true;
+    const sinceCountedMs = at - (this.#countedUntil.get(key) ?? -Infinity);
+    const next = pathAfterProbe({ path, result, mayBeBalanced, sinceCountedMs });
+    if (next !== 'stuck' || !mayBeBalanced) return next;
+    // The other handshakes that are waiting have their probes within one timeout.
+    if (path === 'unknown' && sinceCountedMs >= 0)
+      this.#countedUntil.set(key, at + endpoint.connectTimeoutMs);
+    this.#knownUntil.set(key, at + repeatedAttempts * endpoint.connectTimeoutMs);
+    return next;
   }
 
   /** Probes the address if a reply takes half of the command timeout. Call the result when the request has ended. */
