@@ -57,6 +57,23 @@ test('a diagnosis is printed only when it changes', async () => {
   expect(stderr.match(/\w*available mymaster/g)).toEqual(['unavailable mymaster', 'available mymaster']);
 });
 
+test('it shows what happens to a slow TLS connection', async () => {
+  const stuck = await bundleProgram('packages/core/test/programs/stuck-handshake.ts');
+  const env = { ...process.env, NODE_DEBUG: 'switchmaster' };
+  const { stderr } = await promisify(execFile)(process.execPath, [stuck], { env });
+  const lines = stderr.split('\n').map((line) => line.replace(/^.*?Z /, '').replaceAll(/[\d.:]+\d/g, 'N'));
+  expect(lines).toEqual(
+    expect.arrayContaining([
+      'keep the handshake with node N for up to N ms',
+      'continue the handshake with node N',
+      'probe node N: It has not responded in time.',
+      'probe node N: It has responded sooner than the earlier connection.',
+      'give up the handshake with node N: A new connection has responded sooner.',
+    ]),
+  );
+  expect(stderr).not.toContain('secret');
+});
+
 test('nothing is printed otherwise', async () => {
   expect(await stderrWith('other')).toBe('');
 });

@@ -14,6 +14,7 @@ import { restriction } from './handshake-errors.ts';
 import { Login } from './login.ts';
 import { redactDecoderError, redactServerText } from './redact.ts';
 import { ReplyError, type Reply } from './resp/reply.ts';
+import { logGiveUp } from './slow/log.ts';
 import type { RetriedEndpoint, SlowConnections } from './slow/slow-connections.ts';
 
 /** Shared, because capturing a stack trace would add to the cost of every client's connection. */
@@ -228,8 +229,9 @@ export class Connection {
         const names = [...new Set(commands.map(commandName))].join(', ');
         if (this.#endpoint.resetsOnTimeout) reset(this.#socket);
         const error = this.#error('TIMED_OUT', `did not reply to ${names} within ${commandTimeoutMs} ms`);
-        if (outlastsTimeout) this.#keep(error);
-        else this.destroy(error);
+        if (outlastsTimeout) return this.#keep(error);
+        if (this.#resp.keptSince !== undefined) logGiveUp(this.#resp, this.#endpoint, 'limit');
+        this.destroy(error);
       });
       this.#resp.send({
         ...{ commands, expected, endsOnError },

@@ -2,6 +2,7 @@ import { addressKey } from '../../address.ts';
 import { after, now } from '../../clock.ts';
 import type { Endpoint } from '../dial.ts';
 import { pathAfterProbe, type Path } from './decisions.ts';
+import { logProbe } from './log.ts';
 import { probe, type ProbeResult } from './probe.ts';
 import { maxWaitMs } from './slowness.ts';
 
@@ -31,6 +32,7 @@ export class SlowBackends {
     const mayBeBalanced = endpoint.mayBeBalanced?.() === true;
     const sinceCountedMs = at - (this.#countedUntil.get(key) ?? -Infinity);
     const next = pathAfterProbe({ path, result, mayBeBalanced, sinceCountedMs });
+    logProbe(endpoint, next === 'router' ? next : result);
     if (next !== 'stuck' || !mayBeBalanced) return next;
     // The other handshakes that are waiting have their probes within one timeout.
     if (path === 'unknown' && sinceCountedMs >= 0)
@@ -57,7 +59,9 @@ export class SlowBackends {
     const key = addressKey(endpoint.address);
     if (now() < (this.#nextProbeAt.get(key) ?? 0) || this.has(endpoint)) return;
     this.#nextProbeAt.set(key, Infinity);
-    const responds = (await probe(endpoint, signal)) === 'responded';
+    const result = await probe(endpoint, signal);
+    const responds = result === 'responded';
+    logProbe(endpoint, result);
     this.#nextProbeAt.set(key, responds ? now() + maxWaitMs : 0);
     if (responds) this.#knownUntil.set(key, now() + endpoint.commandTimeoutMs);
   }

@@ -5,6 +5,7 @@ import { RespSocket } from '../resp-socket.ts';
 import { compareAttempts, factsOf, type Attempt } from './attempt.ts';
 import { continuing, isAbandoned, keeping, outlastsTimeout } from './decisions.ts';
 import { Handshake } from './handshake.ts';
+import { logContinue, logGiveUp, logKeep, type CloseReason } from './log.ts';
 import { ServerDelays } from './server-delays.ts';
 import { SlowBackends } from './slow-backends.ts';
 import { maxWaitMs } from './slowness.ts';
@@ -53,8 +54,8 @@ interface Entry {
 /** Keeps the TLS connections of one owner, such as a monitor, open between its attempts while a server is slow. */
 export class SlowConnections {
   readonly #entries = new Set<Entry>();
-  /** The handshakes that an attempt is waiting for, with their address keys. */
-  readonly #awaited = new Map<Handshake, string>();
+  /** The handshakes that an attempt is waiting for. */
+  readonly #awaited = new Map<Handshake, Endpoint>();
   readonly #delays = new ServerDelays();
   readonly #slowBackends = new SlowBackends();
   readonly #closing: AbortSignal;
@@ -72,6 +73,7 @@ export class SlowConnections {
       const connection = this.#take(attempt) ?? this.#startHandshake(attempt.endpoint);
       const socket = connection instanceof RespSocket ? connection : await this.#await(connection, attempt);
       if (socket) return socket;
+      logGiveUp(connection, attempt.endpoint, 'probe');
       connection.destroy();
     }
   }
@@ -102,7 +104,10 @@ export class SlowConnections {
     const keptMs = now() - connection.keptSince;
     const isBackendSlow = this.#slowBackends.has(attempt.endpoint);
     const decision = keeping({ ...factsOf(connection, attempt), keptMs, isBackendSlow }, this.#limitMs);
-    if (decision.action === 'close') return connection.destroy();
+    if (decision.action === 'close') {
+      logGiveUp(connection, attempt.endpoint, decision.reason);
+      return connection.destroy();
+    }
     if (decision.isNextAttemptLast) connection.keptSince = -Infinity;
     this.#add(connection, attempt, decision.forMs);
   }
@@ -110,14 +115,18 @@ export class SlowConnections {
   /** Closes the connections to an address that are kept, and the handshakes with it that have timed out. */
   discard(address: NodeAddress): void {
     const key = addressKey(address);
-    for (const entry of this.#entries) if (entry.key === key) destroy(entry);
-    for (const [handshake, to] of this.#awaited) if (to === key && handshake.hasTimedOut) handshake.destroy();
+    for (const entry of this.#entries) if (entry.key === key) giveUp(entry, 'discarded');
+    for (const [handshake, endpoint] of this.#awaited) {
+      if (addressKey(endpoint.address) !== key || !handshake.hasTimedOut) continue;
+      logGiveUp(handshake, endpoint, 'discarded');
+      handshake.destroy();
+    }
   }
 
   #add(connection: Handshake | RespSocket, attempt: Attempt, forMs: number): void {
     const { endpoint, signal } = attempt;
     const onAbort = (): void => destroyIfAbandoned(entry);
-    const cancelTimer = after(forMs, () => destroy(entry));
+    const cancelTimer = after(forMs, () => giveUp(entry, 'limit'));
     const remove = (): void => {
       cancelTimer();
       signal.removeEventListener('abort', onAbort);
@@ -126,6 +135,7 @@ export class SlowConnections {
     const entry: Entry = { key: addressKey(endpoint.address), attempt, connection, remove };
     signal.addEventListener('abort', onAbort);
     this.#entries.add(entry);
+    logKeep(connection, endpoint, forMs);
   }
 
   #take(attempt: Attempt): Handshake | RespSocket | undefined {
@@ -135,9 +145,10 @@ export class SlowConnections {
       if (connection.isClosed) destroy(entry);
       if (connection.isClosed || entry.key !== key) continue;
       const action = continuing({ ...factsOf(connection, earlier), ...compareAttempts(earlier, attempt) });
-      if (action === 'close') destroy(entry);
+      if (action === 'close') giveUp(entry, 'user');
       if (action !== 'continue') continue;
       entry.remove();
+      logContinue(connection, attempt.endpoint);
       return connection;
     }
     return undefined;
@@ -156,7 +167,7 @@ export class SlowConnections {
 
   async #await(handshake: Handshake, attempt: Attempt): Promise<RespSocket | undefined> {
     const { endpoint, signal } = attempt;
-    this.#awaited.set(handshake, addressKey(endpoint.address));
+    this.#awaited.set(handshake, endpoint);
     try {
       return await handshake.wait(endpoint, signal, (path, result) =>
         this.#slowBackends.recordHandshakeProbe(endpoint, path, result),
@@ -171,7 +182,12 @@ export class SlowConnections {
 }
 
 function destroyIfAbandoned(entry: Entry): void {
-  if (isAbandoned(factsOf(entry.connection, entry.attempt))) destroy(entry);
+  if (isAbandoned(factsOf(entry.connection, entry.attempt))) giveUp(entry, 'abandoned');
+}
+
+function giveUp(entry: Entry, reason: CloseReason): void {
+  logGiveUp(entry.connection, entry.attempt.endpoint, reason);
+  destroy(entry);
 }
 
 function destroy({ connection, remove }: Entry): void {
