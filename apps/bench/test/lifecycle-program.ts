@@ -79,8 +79,11 @@ async function write(library: string, create: () => Client | Promise<Client>, ke
 print('loaded');
 for await (const key of createInterface({ input: process.stdin })) {
   if (key.endsWith('timer')) {
+    const timer = sleep(500);
     print('waiting');
-    await sleep(500);
+    // Only the process itself can make sure that it is frozen in a callback, and not while it waits for I/O.
+    if (key.endsWith('busy timer')) process.kill(process.pid, 'SIGSTOP');
+    await timer;
   }
   for (const [library, create] of Object.entries(factories)) void write(library, create, key);
 }

@@ -52,6 +52,13 @@ class App {
     await this.#reachedState('stopped');
   }
 
+  /** Makes the process set the timer that writes `key`, and stop itself in the same callback. */
+  async freezeWhileBusy(key: 'busy timer'): Promise<void> {
+    this.write(key);
+    await this.printed('waiting');
+    await this.#reachedState('stopped');
+  }
+
   async #reachedState(state: 'sleeping' | 'stopped'): Promise<void> {
     if (process.platform !== 'linux') return;
     const status = `/proc/${this.program.child.pid}/status`;
@@ -98,11 +105,11 @@ function afterFreeze(fault: (cluster: Cluster) => unknown): Row['act'] {
     for (const app of apps) {
       if (key === 'timer') app.write(key);
       if (key === 'timer') await app.printed('waiting');
-      await app.freeze();
+      await (key === 'busy timer' ? app.freezeWhileBusy(key) : app.freeze());
     }
     await Promise.all([sleep(freezeMs), fault(cluster)]);
     for (const app of apps) {
-      if (key !== 'timer') app.write(key);
+      if (!key.endsWith('timer')) app.write(key);
       app.program.child.kill('SIGCONT');
     }
   };
@@ -154,8 +161,18 @@ const rows: readonly Row[] = [
   {
     title: 'of a timer, after a freeze in which the master changed',
     act: afterFreeze(failOver),
+    // Only the freeze of a busy process is certain to be detected as a stall.
+    key: 'busy timer',
+    replicas: 1,
+  },
+  {
+    title: 'of a timer, after an idle freeze in which the master changed',
+    act: afterFreeze(failOver),
     key: 'timer',
     replicas: 1,
+    // The freeze looks like waiting for I/O, and the timer runs before the sentinel's events are read. So the old master
+    // runs the write, and unless the process has stalled recently, no offset shows that the new master lacks it.
+    allowed: { 'ioredis without resending': inDoubt },
   },
 ];
 
