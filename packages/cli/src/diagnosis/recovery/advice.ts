@@ -22,6 +22,7 @@ import {
   isFailoverProgressing,
   isReconnecting,
   msUntilFailover,
+  overdueMs,
 } from './forecast.ts';
 import { manualFailover } from './manual-failover.ts';
 import {
@@ -38,8 +39,6 @@ import { stuckLeaderFirst } from './stuck-leader.ts';
  * If an automatic failover starts within this time, the advice is to wait, because a manual one would not be faster.
  */
 const soonMs = 8000;
-/** An automatic failover that is overdue by this long has failed. */
-const overdueMs = 10_000;
 
 /** How to end an outage without losing the newest data: wait, start a node that is down, or promote one that is up. */
 export function recoveryAdvice(snapshot: Snapshot): Advice | string {

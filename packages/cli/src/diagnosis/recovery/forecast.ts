@@ -24,6 +24,9 @@ import { linkDownMs } from './newest-data.ts';
 /** How long a sentinel may need to reconnect to a replica. It retries every second. */
 const reconnectMs = 5000;
 
+/** An automatic failover that is overdue by this long has failed. */
+export const overdueMs = 10_000;
+
 /** A replica that a sentinel lists. */
 export interface ListedReplica {
   readonly node: NodeSnapshot;

@@ -11,7 +11,7 @@ import {
   type Snapshot,
   viewsOfSentinel,
 } from '../../snapshot/snapshot.ts';
-import { canElectLeader, forecast, isFailoverProgressing } from './forecast.ts';
+import { canElectLeader, forecast, isFailoverProgressing, msUntilFailover, overdueMs } from './forecast.ts';
 
 /*
  * A leader does not end its failover while it marks the promoted replica as down, even after `failover-timeout`
@@ -26,17 +26,18 @@ interface Leader {
 
 /**
  * - `no-failover`: the others report the promoted replica too, and cannot replace it without the leader.
+ * - `failed-attempt`: the others could replace it, but their attempt has failed, for example on a split vote.
  * - `superseded`: the others have promoted the old master again.
- * - `unknown`: it may be either, because sentinels that are running cannot be queried.
+ * - `unknown`: it may be any of these, because sentinels that are running cannot be queried.
  */
 type State =
-  | { readonly kind: 'no-failover' }
+  | { readonly kind: 'no-failover' | 'failed-attempt' }
   | { readonly kind: 'superseded'; readonly master: NodeAddress }
   | { readonly kind: 'unknown'; readonly unqueried: readonly SentinelSnapshot[] };
 
 export type StuckLeader = Leader & State;
 
-/** The leaders for which waiting does not help. */
+/** The leaders for which a short wait does not help. */
 export function stuckLeaders(snapshot: Snapshot): StuckLeader[] {
   const leaders = monitoringSentinels(snapshot).flatMap(withPromotedReplicaDown);
   const others = snapshot.sentinels.filter((one) => !leaders.some(({ leader }) => leader === one));
@@ -78,11 +79,14 @@ function withoutFailover({ promoted }: Leader, rest: Snapshot, snapshot: Snapsho
     ({ masterAddress }) => masterAddress && sameAddress(masterAddress, promoted),
   );
   const isDown = ['dead', 'unreachable', 'hung'].includes(masterState(snapshot));
-  if (!agree || !isDown || isFailoverProgressing(rest) || canFailOver(rest)) return undefined;
+  if (!agree || !isDown || isFailoverProgressing(rest)) return undefined;
+  const canRetry = canFailOver(rest);
+  if (canRetry && msUntilFailover(rest) > -overdueMs) return undefined;
   // TILT mode ends within 30 s, and that sentinel may then complete the quorum.
   if (rest.sentinels.some(({ info }) => info.get('sentinel_tilt') === '1')) return undefined;
   const unqueried = rest.sentinels.filter((one) => !isQueryable(one) && isSeenRunning(snapshot, one));
-  return unqueried.length > 0 ? { kind: 'unknown', unqueried } : { kind: 'no-failover' };
+  if (unqueried.length > 0) return { kind: 'unknown', unqueried };
+  return { kind: canRetry ? 'failed-attempt' : 'no-failover' };
 }
 
 function canFailOver(snapshot: Snapshot): boolean {

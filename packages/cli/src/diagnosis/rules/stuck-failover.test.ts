@@ -23,6 +23,8 @@ const silent = deadSentinel(3, { reason: 'silent', message: 'timed out' });
 const leading = { flags: 's_down,master,failover_in_progress', 'failover-state': 'wait_promotion' };
 
 const canElect = afterPromotion([aLeader(), ...others(promoted)]);
+const downFor = (ms: number) => ({ flags: 's_down,o_down,master', 's-down-time': ms });
+const splitVote = afterPromotion([aLeader(), ...others(promoted, downFor(12_000))]);
 const isLong = afterPromotion(
   [aLeader({}, 'slave,promoted'), ...minority],
   'replica',
@@ -52,6 +54,25 @@ describe('stuckLeaders()', () => {
       undefined,
     ],
     ['the others can elect a leader', canElect, undefined],
+    ['their election has failed', splitVote, 'failed-attempt'],
+    [
+      'one of them has only just marked the node as down',
+      afterPromotion([
+        aLeader(),
+        reporting(2, promoted, downFor(12_000)),
+        reporting(3, promoted, downFor(1000)),
+      ]),
+      undefined,
+    ],
+    [
+      'they are retrying',
+      afterPromotion([
+        aLeader(),
+        reporting(2, promoted, { ...downFor(61_000), ...leading }),
+        reporting(3, promoted, downFor(61_000)),
+      ]),
+      undefined,
+    ],
     [
       'they can do so when TILT mode has ended',
       afterPromotion([
@@ -122,6 +143,11 @@ describe('the advice', () => {
       'a restart',
       withoutQuorum,
       /^No writes are possible\. .* Restart sentinel 10.0.1.1:26379, unless you can start/,
+    ],
+    [
+      'a restart, after a split vote',
+      splitVote,
+      /^No writes are possible\. .* Restart sentinel 10.0.1.1:26379,/,
     ],
     [
       'a reset',

@@ -36,6 +36,8 @@ function explain(stuck: StuckLeader, snapshot: Snapshot): Explanation {
   switch (stuck.kind) {
     case 'no-failover':
       return restartLeader(stuck, snapshot);
+    case 'failed-attempt':
+      return restartBeforeRetry(stuck, snapshot);
     case 'superseded':
       return resetLeader(stuck, stuck.master, snapshot);
     case 'unknown':
@@ -44,7 +46,7 @@ function explain(stuck: StuckLeader, snapshot: Snapshot): Explanation {
 }
 
 /** The leader has saved the promoted replica as the master, so it monitors that node after a restart, and can vote. */
-function restartLeader(stuck: StuckLeader, snapshot: Snapshot): Explanation {
+function restartLeader(stuck: StuckLeader, snapshot: Snapshot): Explanation & { readonly todo: string } {
   const [leader, promoted] = labelsOf(stuck);
   const steps = [
     `Restart sentinel ${leader}, unless you can start ${promoted} now with an append-only file that has all its data.`,
@@ -58,6 +60,14 @@ function restartLeader(stuck: StuckLeader, snapshot: Snapshot): Explanation {
   return {
     why: 'It does not give up, even after failover-timeout, and the other sentinels cannot fail over. There is no master until you act.',
     todo: steps.join(' '),
+  };
+}
+
+/** A successful retry can supersede the leader, which then needs a reset instead. */
+function restartBeforeRetry(stuck: StuckLeader, snapshot: Snapshot): Explanation {
+  return {
+    why: 'It does not give up, even after failover-timeout. The other sentinels have not failed over, for example because of a split vote, and retry only after twice failover-timeout. There is no master until then.',
+    todo: `${restartLeader(stuck, snapshot).todo} Run the doctor right before the restart too, because the fix changes if their retry succeeds.`,
   };
 }
 
