@@ -8,16 +8,29 @@ import {
 import { expect, test } from 'vitest';
 import { headlineOf } from '../src/diagnosis/headline.ts';
 import type { Diagnosis } from '../src/diagnosis/run-rules.ts';
+import { type Row, toRow, toRows } from '../src/servers/replies.ts';
+import { hasFlag } from '../src/snapshot/snapshot.ts';
 import { Operator } from './advice/operator.ts';
-import { assertNoLeaks, findings, longTimeouts, optionsFor, takeSnapshot } from './doctor-support.ts';
+import { assertNoLeaks, findings, longTimeouts, optionsFor, takeSnapshot, titles } from './doctor-support.ts';
 import { cli, flagsOf, pollOften } from './switchover-support.ts';
 
 assertNoLeaks();
 
 const slowly = { timeoutMs: 60_000, intervalMs: 250 };
 
-/** With the stock `failover-timeout`, no advice can rely on its expiry. */
-const start = (): Promise<Cluster> => startCluster({ downAfterMs: 5000, failoverTimeoutMs: 180_000 });
+/** Adds the sentinels' logs to a failure, before the cluster removes them. */
+async function withCluster(run: (cluster: Cluster) => Promise<void>): Promise<void> {
+  // With the stock `failover-timeout`, no advice can rely on its expiry.
+  await using cluster = await startCluster({ downAfterMs: 5000, failoverTimeoutMs: 180_000 });
+  try {
+    await run(cluster);
+  } catch (cause) {
+    const logs = cluster.sentinelHandles.map(
+      ({ address, state, process }) => `Log of sentinel ${address} (${state}):\n${process.logTail(100)}`,
+    );
+    throw new Error([(cause as Error).message, ...logs].join('\n\n'), { cause });
+  }
+}
 
 interface Stuck {
   readonly old: ClusterNode;
@@ -25,8 +38,11 @@ interface Stuck {
   readonly leader: ClusterSentinel;
 }
 
+/** What happens to the two sentinels that do not lead the switchover. */
+type Others = 'one is killed' | 'one is elected' | 'neither is elected';
+
 /** Runs a switchover whose new master dies before the other replica follows it. */
-async function killNewMaster(cluster: Cluster, alsoKill: 'a sentinel' | 'nothing'): Promise<Stuck> {
+async function killNewMaster(cluster: Cluster, others: Others): Promise<Stuck> {
   const [old, promoted, other] = cluster.nodes as [ClusterNode, ClusterNode, ClusterNode];
   // This leaves the old master as the only candidate for the next failover.
   await other.command('CONFIG', 'SET', 'replica-priority', 0);
@@ -44,8 +60,14 @@ async function killNewMaster(cluster: Cluster, alsoKill: 'a sentinel' | 'nothing
   await promoted.command('SET', 'before', 'value');
   await eventually(async () => expect(await old.command('GET', 'before')).toBe('value'));
   const leader = await leaderOf(cluster);
-  const bystander = cluster.sentinelHandles.find((one) => one !== leader) as ClusterSentinel;
-  if (alsoKill === 'a sentinel') await cluster.kill(bystander);
+  const [first, second] = cluster.sentinelHandles.filter((one) => one !== leader) as [
+    ClusterSentinel,
+    ClusterSentinel,
+  ];
+  // Only two sentinels can vote in the next election. If both started it at once, neither would win.
+  await castVote(cluster, second, others === 'one is killed' ? leader : first, promoted);
+  if (others === 'neither is elected') await castVote(cluster, first, second, promoted);
+  if (others === 'one is killed') await cluster.kill(first);
   await cluster.kill(promoted);
   await other.command('CONFIG', 'SET', 'masterauth', '');
 
@@ -55,18 +77,50 @@ async function killNewMaster(cluster: Cluster, alsoKill: 'a sentinel' | 'nothing
   return { old, promoted, leader };
 }
 
-async function leaderOf({ sentinelHandles, name }: Cluster): Promise<ClusterSentinel> {
-  for (const sentinel of sentinelHandles)
-    if (JSON.stringify(await sentinel.command('SENTINEL', 'MASTER', name)).includes('reconf_slaves'))
-      return sentinel;
+async function masterRowOf({ name }: Cluster, sentinel: ClusterSentinel): Promise<Row> {
+  return toRow((await sentinel.command('SENTINEL', 'MASTER', name)) as string[]);
+}
+
+async function leaderOf(cluster: Cluster): Promise<ClusterSentinel> {
+  for (const sentinel of cluster.sentinelHandles)
+    if ((await masterRowOf(cluster, sentinel)).get('failover-state') === 'reconf_slaves') return sentinel;
   throw new Error('The failover has already ended.');
 }
 
+/** After a vote for another sentinel, `voter` starts no election for twice `failover-timeout`, but still votes. */
+async function castVote(
+  cluster: Cluster,
+  voter: ClusterSentinel,
+  { id }: ClusterSentinel,
+  { host, port }: ClusterNode,
+): Promise<void> {
+  const epoch = Number((await masterRowOf(cluster, voter)).get('config-epoch')) + 1;
+  const reply = await voter.command('SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', host, port, epoch, id);
+  expect(reply, `the vote of sentinel ${voter.address}`).toEqual([0, id, epoch]);
+}
+
+/** Queries the leader directly, so that a failure shows whether the setup or the doctor is at fault. */
+async function expectStuck(cluster: Cluster, { leader, promoted }: Stuck): Promise<void> {
+  const state = (await masterRowOf(cluster, leader)).get('failover-state');
+  expect(state, `Leader ${leader.address} has ended its failover`).toBe('reconf_slaves');
+  const replicas = toRows((await leader.command('SENTINEL', 'REPLICAS', cluster.name)) as string[][]);
+  const down = replicas.filter((row) => hasFlag(row, 'promoted') && hasFlag(row, 's_down'));
+  expect(
+    down.map((row) => row.get('name')),
+    `Leader ${leader.address} does not mark the promoted replica as down`,
+  ).toEqual([promoted.address]);
+}
+
 /** Waits for the doctor's finding, and checks that `repair` prints it without waiting. */
-async function diagnose(cluster: Cluster, { leader }: Stuck): Promise<Diagnosis> {
+async function diagnose(cluster: Cluster, stuck: Stuck): Promise<Diagnosis> {
+  const { leader } = stuck;
   const [finding, ...others] = await eventually(async () => {
     const found = await findings(cluster, longTimeouts);
-    expect(found[0]).toMatchObject({ rule: 'stuck-failover', severity: 'problem' });
+    await expectStuck(cluster, stuck);
+    expect(
+      found[0],
+      `Leader ${leader.address} is stuck, but the doctor reports ${titles(found).join(', ')}`,
+    ).toMatchObject({ rule: 'stuck-failover', severity: 'problem' });
     return found as [Diagnosis, ...Diagnosis[]];
   }, slowly);
   expect(finding.what).toContain(`Sentinel ${leader.address}`);
@@ -98,23 +152,24 @@ async function expectRecovery(cluster: Cluster, { old }: Stuck): Promise<void> {
   expect(await cluster.settled()).toBe(old);
 }
 
-test.concurrent('a restart of the leader lets the sentinels fail over', { timeout: 180_000 }, async () => {
-  await using cluster = await start();
-  const stuck = await killNewMaster(cluster, 'a sentinel');
-  const { todo } = await diagnose(cluster, stuck);
-  expect(todo).toContain(`Restart sentinel ${stuck.leader.address},`);
-  await cluster.restart(stuck.leader);
-  await expectRecovery(cluster, stuck);
-});
+test.concurrent.each<[string, Others]>([
+  ['lets the sentinels fail over', 'one is killed'],
+  ['ends the wait after a failed election', 'neither is elected'],
+])('a restart of the leader %s', { timeout: 180_000 }, (_, others) =>
+  withCluster(async (cluster) => {
+    const stuck = await killNewMaster(cluster, others);
+    const { todo } = await diagnose(cluster, stuck);
+    expect(todo).toContain(`Restart sentinel ${stuck.leader.address},`);
+    await cluster.restart(stuck.leader);
+    await expectRecovery(cluster, stuck);
+  }),
+);
 
-test.concurrent(
-  'a reset of the leader keeps the writes to the old master',
-  { timeout: 180_000 },
-  async () => {
-    await using cluster = await start();
-    const stuck = await killNewMaster(cluster, 'nothing');
+test.concurrent('a reset of the leader keeps the writes to the old master', { timeout: 180_000 }, () =>
+  withCluster(async (cluster) => {
+    const stuck = await killNewMaster(cluster, 'one is elected');
     const sent = await new Operator().follow(await diagnose(cluster, stuck));
     expect(sent).toEqual([`SENTINEL RESET ${cluster.name} at ${stuck.leader.address}`]);
     await expectRecovery(cluster, stuck);
-  },
+  }),
 );
