@@ -12,11 +12,15 @@ import {
   type Resolver,
   type ServerOptions,
 } from '../src/index.ts';
+import { parseResolverOptions } from '../src/options/deployment.ts';
+import { resolverFromParsed } from '../src/resolver/resolver.ts';
 import {
   assertNoLeaks,
   at,
   expiredSignal,
+  fastIntervals,
   fastResolver,
+  Recorder,
   startFakes,
   startServer,
   within,
@@ -162,5 +166,33 @@ it.each([undefined, false])(
     for (const node of [known, unknown])
       await expect(servers.connect('node', node)).rejects.toThrow('enable TLS on every node');
     expect(wire).not.toContain(password);
+  },
+);
+
+it.each([undefined, false])(
+  'a silent candidate gets no time for handshakes if the nodes use plain text (`node.tls`: %o)',
+  async (tls) => {
+    vi.spyOn(process, 'emitWarning').mockReturnValue();
+    await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
+    const leader = at(fakes.sentinels, 0);
+    await using secure = await startServer((socket) => relay(socket, leader), {
+      host: '127.0.0.1',
+      tls: certificate,
+    });
+    const url = `rediss+sentinel://${formatAddress(secure)}/mymaster`;
+    const options = parseResolverOptions({
+      ...fastIntervals,
+      url,
+      sentinel: { tls: { ca: certificate.ca } },
+      node: { tls },
+    });
+    const limits = { holdTimeoutMs: 100, stallTimeoutMs: 200, tlsStallTimeoutMs: 600_000 };
+    await using resolver = resolverFromParsed({ ...options, settings: { ...options.settings, ...limits } });
+    const { calls } = new Recorder(resolver);
+    await resolver.master(within(20_000));
+    fakes.replica.hang();
+    fakes.select(leader, fakes.replica);
+    fakes.promote(leader, fakes.replica);
+    await eventually(() => expect(calls).toEqual(['hold failover', expect.stringContaining('release')]));
   },
 );

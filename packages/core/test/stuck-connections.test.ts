@@ -1,11 +1,8 @@
 import { once } from 'node:events';
-import { connect } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { eventually, until, type Address } from '@switchmaster/testing';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createResolver, formatAddress, type Deployment } from '../src/index.ts';
-import { parseResolverOptions } from '../src/options/deployment.ts';
-import { resolverFromParsed } from '../src/resolver/resolver.ts';
+import { describe, expect, it } from 'vitest';
+import { createResolver, type Deployment } from '../src/index.ts';
 import {
   certificate,
   handshakeTimesOut,
@@ -16,16 +13,7 @@ import {
   type Open,
 } from './slow-attempts.ts';
 import { StallingRelay } from './stalling-relay.ts';
-import {
-  addressOnly,
-  assertNoLeaks,
-  at,
-  fastIntervals,
-  Recorder,
-  startFakes,
-  startServer,
-  within,
-} from './support.ts';
+import { addressOnly, assertNoLeaks, startFakes, within } from './support.ts';
 
 /* A connection that is kept for a slow server must be replaced if its own path is at fault. */
 
@@ -188,38 +176,3 @@ describe('a socket that no attempt can continue on is closed', () => {
     await eventually(() => expect(relay.open).toBe(0));
   });
 });
-
-it.each([undefined, false])(
-  'a silent candidate gets no time for handshakes if the nodes have fallen back to plain text (`node.tls`: %o)',
-  async (nodeTls) => {
-    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-    onTestFinished(() => warn.mockRestore());
-    await using fakes = await startFakes({ host, sentinels: 1 });
-    const leader = at(fakes.sentinels, 0);
-    await using terminator = await startServer(
-      (socket) => {
-        const upstream = connect(addressOnly(leader)).on('error', () => {});
-        socket
-          .on('close', () => upstream.destroy())
-          .pipe(upstream)
-          .pipe(socket);
-      },
-      { host, tls: certificate },
-    );
-    const url = `rediss+sentinel://${formatAddress(terminator)}/mymaster`;
-    const options = parseResolverOptions({
-      ...fastIntervals,
-      url,
-      sentinel: { tls },
-      node: { tls: nodeTls },
-    });
-    const limits = { holdTimeoutMs: 100, stallTimeoutMs: 200, tlsStallTimeoutMs: 600_000 };
-    await using resolver = resolverFromParsed({ ...options, settings: { ...options.settings, ...limits } });
-    const { calls } = new Recorder(resolver);
-    await resolver.master(within(20_000));
-    fakes.replica.hang();
-    fakes.select(leader, fakes.replica);
-    fakes.promote(leader, fakes.replica);
-    await eventually(() => expect(calls).toEqual(['hold failover', expect.stringContaining('release')]));
-  },
-);
