@@ -272,7 +272,7 @@ describe('a reader endpoint without `role`', () => {
     const configured = `reader.test:${replica.port}`;
     const node = { lookup, tls: usesTls && { ca: certificate.ca } };
     await using resolver = createResolver({ ...fastIntervals, ...fastTimeouts, nodes: [configured], node });
-    const advice = `The configured node ${configured} is a replica of this master. To read from that replica, set \`role: 'replica'\`. Writes need the primary endpoint.`;
+    const advice = `The configured node ${configured} is a replica of this master. To read from that replica, set \`role: 'replica'\`. Writes need the primary endpoint, whose DNS record can lag behind a failover.`;
     const message = expect.stringMatching(`${formatAddress(master)} .*${problem}.* ${advice}$`) as string;
     await eventually(() => expect(resolver.diagnose()).toMatchObject({ code, message }));
     expect(resolver.diagnose()?.message).not.toContain('commandTimeoutMs');

@@ -67,3 +67,14 @@ it.each([
   await using resolver = createResolver({ ...fastTimeouts, name: 'mymaster', sentinels: [sentinel], node });
   await eventually(() => expect(resolver.diagnose()?.message).toContain(`ms. ${advice}`));
 });
+
+it('so does the timeout of a TLS node that has never replied, without Sentinel', async () => {
+  await using node = await startFakeNode({ host, tls: certificate });
+  node.hang('role');
+  await using resolver = createResolver({
+    ...fastTimeouts,
+    nodes: [node],
+    node: { tls: { ca: certificate.ca } },
+  });
+  await eventually(() => expect(resolver.diagnose()?.message).toContain('overloaded with TLS handshakes'));
+});

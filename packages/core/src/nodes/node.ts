@@ -116,7 +116,7 @@ export function nodeFailure(cause: unknown, endpoint: NodeEndpoint): Switchmaste
 function adviceFor({ code }: SwitchmasterError, endpoint: NodeEndpoint): string | undefined {
   const replica = endpoint.knownOnlyFrom?.();
   if (replica)
-    return `The configured node ${formatAddress(replica)} is a replica of this master. To read from that replica, set \`role: 'replica'\`. Writes need the primary endpoint.`;
+    return `The configured node ${formatAddress(replica)} is a replica of this master. To read from that replica, set \`role: 'replica'\`. Writes need the primary endpoint, whose DNS record can lag behind a failover.`;
   if (code !== 'TIMED_OUT') return undefined;
   return endpoint.tls && !hasFallenBack(endpoint)
     ? 'It may be overloaded with TLS handshakes. Check its CPU usage before you raise `commandTimeoutMs`.'

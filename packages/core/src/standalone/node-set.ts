@@ -5,7 +5,7 @@ import { createCloseController } from '../waiters.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { SentinelView } from '../topology/state/consensus.ts';
 import type { Observation } from '../topology/state/topology.ts';
-import { queryRole, openNode, type NodeEndpoint } from '../nodes/node.ts';
+import { nodeFailure, queryRole, openNode, type NodeEndpoint } from '../nodes/node.ts';
 import type { ParsedSetOptions, SourceListener } from '../sentinels/types.ts';
 import { backoff, type Backoff } from '../wire/backoff.ts';
 import type { Connection } from '../wire/connection.ts';
@@ -255,7 +255,7 @@ export class NodeSet {
       const wasPingOnly = this.#pingOnly.delete(addressKey(address));
       const isSuspect = connection !== undefined && !wasPingOnly && isDisconnect(error);
       if (!isSuspect || !(await closesOnRole({ ...endpoint, select: undefined }, this.#closing.signal)))
-        return { kind: 'unreachable', error: error as Error };
+        return { kind: 'unreachable', error: base.tls ? nodeFailure(error, base) : (error as Error) };
       this.#pingOnly.add(addressKey(address));
       return await this.#queryRole(address);
     } finally {
