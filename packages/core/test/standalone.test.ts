@@ -256,7 +256,7 @@ describe('the endpoint of a managed service', () => {
   });
 });
 
-describe('a reader endpoint without `role`', () => {
+describe('a reader endpoint', () => {
   const certificate = selfSignedCertificate({ hosts: ['reader.test'] });
   const lookup: LookupFunction = (_name, _options, callback) => callback(null, loopback, 4);
 
@@ -276,6 +276,17 @@ describe('a reader endpoint without `role`', () => {
     const message = expect.stringMatching(`${formatAddress(master)} .*${problem}.* ${advice}$`) as string;
     await eventually(() => expect(resolver.diagnose()).toMatchObject({ code, message }));
     expect(resolver.diagnose()?.message).not.toContain('commandTimeoutMs');
+  });
+
+  it('serves a reader that has been waiting since the start, although its master is unreachable', async () => {
+    await using replica = await startFakeNode({
+      host: loopback,
+      role: 'replica',
+      master: await deadAddress(),
+    });
+    await using resolver = createResolver({ ...fastIntervals, nodes: [addressOnly(replica)] });
+    const socket = await resolver.connect({ role: 'replica', ...within(20_000) });
+    expect(addressOf(socket.destroy())).toEqual(addressOnly(replica));
   });
 
   it('is not assumed if the master is configured too', async () => {

@@ -56,7 +56,7 @@ export async function connect(
     const socket = markAddress(result.connection.detach(), result.address);
     markAuthenticated(socket, !request.anonymous && result.connection.login.hasPassword);
     markRunId(socket, result.role.instance?.runId);
-    context.trackSocket(socket, request.role);
+    context.trackSocket(socket);
     if (request.role === 'replica') allowRelease(socket, result.connection, context);
     return socket;
   } finally {

@@ -16,7 +16,7 @@ export type ConnectRole = 'master' | 'replica';
 export interface DialContext {
   /** Aborted when the resolver is closed. */
   readonly closing: AbortSignal;
-  /** Waits until the master is verified or busy, and traffic is not held. */
+  /** Waits until the master is verified or busy, and traffic is not held. For a reader, see also `masterToSkip()`. */
   master(signal: AbortSignal): Promise<NodeAddress>;
   /** See `topology/reporting/dial-target.ts` for this method and the next. */
   nodeToTry(): NodeAddress | undefined;
@@ -37,7 +37,7 @@ export interface DialContext {
   /** Closes the connections to a slow node that are kept for the next attempt. */
   discardAttempts(address: NodeAddress): void;
   /** Registers a socket that is handed to a client. */
-  trackSocket(socket: Socket, role: ConnectRole): void;
+  trackSocket(socket: Socket): void;
   untrackSocket(socket: Socket): void;
   suspect(address: NodeAddress): void;
   /** See `explain()` of `topology/reporting/diagnosis.ts`. */

@@ -1,6 +1,9 @@
-import type { NodeAddress } from '../address.ts';
+import { addressKey, type NodeAddress } from '../address.ts';
 import { now, sleep } from '../clock.ts';
 import { asSwitchmasterError } from '../errors.ts';
+import { readCandidates } from '../topology/replicas/replicas.ts';
+import { reportedMasters } from '../topology/state/consensus.ts';
+import type { Topology } from '../topology/state/topology.ts';
 import type { ReplicaSelector } from './replica-selector.ts';
 import { selectPreferredReplica } from './select-preferred-replica.ts';
 import { queryRole } from './node.ts';
@@ -36,6 +39,17 @@ export async function selectReadNode(
   if (!result.connection) return replica;
   if (result !== replica) replica.connection?.destroy();
   return result;
+}
+
+/**
+ * The reported master, if a reader need not wait for it: it has failed, and a replica is known. The master of a reader
+ * endpoint may never be reachable.
+ */
+export function masterToSkip(topology: Topology): NodeAddress | undefined {
+  if (!topology.settings.standalone) return undefined;
+  const address = reportedMasters(topology.sentinels)[0]?.address;
+  const hasFailed = address && topology.roles.get(addressKey(address))?.kind === 'unreachable';
+  return hasFailed && readCandidates(topology).healthy.length > 0 ? address : undefined;
 }
 
 function knowsReplicas(context: DialContext): boolean {

@@ -33,6 +33,7 @@ import { emptyTopology, type Change, type Observation, type Topology } from '../
 import { NodeMonitors } from '../nodes/node-monitors.ts';
 import type { GuardSettings } from '../guard/types.ts';
 import { Readers } from '../nodes/readers.ts';
+import { masterToSkip } from '../nodes/select-read-node.ts';
 import { CommandFallbacks } from '../wire/command-fallbacks.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { usesOnlyPlainText } from '../wire/plain-text-fallback.ts';
@@ -218,6 +219,10 @@ export class MasterMonitor {
 
   busyMaster(): NodeAddress | undefined {
     return busyMaster(this.#topology);
+  }
+
+  masterToSkip(): NodeAddress | undefined {
+    return masterToSkip(this.#topology);
   }
 
   nodeToTry(): NodeAddress | undefined {
