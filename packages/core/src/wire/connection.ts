@@ -6,7 +6,15 @@ import { SwitchmasterError, toSentence, type SwitchmasterErrorCode } from '../er
 import type { Query, Restriction } from '../auth/permissions.ts';
 import { currentCredentials, type StaticCredentials } from '../auth/credentials.ts';
 import { hasStoppedWaiting } from '../waiters.ts';
-import { dial, describeEndpoint, describeTlsError, hasReplied, reset, type Endpoint } from './dial.ts';
+import {
+  dial,
+  describeEndpoint,
+  describeTlsError,
+  hasReplied,
+  peerOf,
+  reset,
+  type Endpoint,
+} from './dial.ts';
 import { connectWithFallback } from './plain-text-fallback.ts';
 import { RespSocket } from './resp-socket.ts';
 import { commandName, type Command } from './command.ts';
@@ -62,7 +70,7 @@ export class Connection {
     this.#credentials = credentials;
     this.login = new Login(endpoint, credentials, (command) => this.#send([command], 1, false));
     this.#socket = socket;
-    this.peer = socket.remoteAddress && `${socket.remoteAddress} ${socket.remotePort}`;
+    this.peer = peerOf(socket);
     this.#resp = resp;
     this.#slowConnections = endpoint.tls && endpoint.slowConnections;
     const key = addressKey(endpoint.address);

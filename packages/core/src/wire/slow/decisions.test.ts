@@ -78,6 +78,8 @@ it.each<[keyof typeof decide, string, Partial<Situation>, string]>([
   ['probe', 'the same for another waiting handshake', { ...balanced, sinceCountedMs: -1 }, 'stuck'],
   ['probe', 'the same a little later', { ...balanced, sinceCountedMs: 0 }, 'router'],
   ['probe', 'the same after 30 s', { ...balanced, sinceCountedMs: 30_000 }, 'stuck'],
+  ['probe', 'a first response from another machine', { result: 'moved' }, 'stuck'],
+  ['probe', 'the same again, as with round-robin DNS', { result: 'moved', sinceCountedMs: 0 }, 'router'],
 ])('%s: %s', (decision, _, situation, expected) => {
   expect(decide[decision]({ ...usual, ...situation })).toBe(expected);
 });

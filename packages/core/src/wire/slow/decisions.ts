@@ -105,7 +105,9 @@ export interface HandshakeProbe {
 }
 
 export function pathAfterProbe({ path, result, mayBeBalanced, sinceCountedMs }: HandshakeProbe): Path {
-  if (result !== 'responded') return result === 'silent' ? 'silent' : path;
+  if (result === 'inconclusive') return path;
+  if (result === 'silent') return 'silent';
   if (path === 'silent') return 'stuck';
-  return mayBeBalanced && (sinceCountedMs < 0 || sinceCountedMs >= maxWaitMs) ? 'stuck' : 'router';
+  const mayBeOtherServer = mayBeBalanced || result === 'moved';
+  return mayBeOtherServer && (sinceCountedMs < 0 || sinceCountedMs >= maxWaitMs) ? 'stuck' : 'router';
 }

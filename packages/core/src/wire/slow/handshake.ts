@@ -18,11 +18,13 @@ export class Handshake {
   #hasFailed = false;
   #path: Path = 'unknown';
   #timeout: SwitchmasterError | undefined;
+  #peer: string | undefined;
   #rejectWait: ((error: Error) => void) | undefined;
 
   constructor(endpoint: Endpoint, onDone: (socket: RespSocket) => void) {
-    const onSlow = (timeout: SwitchmasterError): void => {
+    const onSlow = (timeout: SwitchmasterError, peer: string | undefined): void => {
       this.#timeout = timeout;
+      this.#peer = peer;
       this.#rejectWait?.(timeout);
     };
     this.#result = dial(endpoint, this.#dialing.signal, onSlow).then((socket) => {
@@ -86,7 +88,7 @@ export class Handshake {
       this.#path = recordProbe(this.#path, result);
       if (this.#path === 'stuck') onStuck();
     };
-    if (this.#path !== 'router') void probe(endpoint, probing.signal).then(onResult);
+    if (this.#path !== 'router') void probe(endpoint, probing.signal, this.#peer).then(onResult);
     return () => {
       cancelTimeout();
       probing.abort();

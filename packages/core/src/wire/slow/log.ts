@@ -20,6 +20,7 @@ const probeFindings: Readonly<Record<ProbeResult | 'router', string>> = {
   inconclusive: 'It has responded, but too late to show anything.',
   silent: 'It has not responded in time.',
   router: 'It has responded, but that may have been a router.',
+  moved: 'It leads to another machine now.',
   responded: 'It has responded sooner than the earlier connection.',
 };
 

@@ -1,5 +1,5 @@
 import { now, sleep } from '../../clock.ts';
-import { dial, type Endpoint } from '../dial.ts';
+import { dial, peerOf, type Endpoint } from '../dial.ts';
 
 /** The fatal TLS alert `user_canceled`. A server closes the connection when it reads it, without using its key. */
 const cancelAlert = Buffer.from([0x15, 0x03, 0x01, 0x00, 0x02, 0x02, 0x5a]);
@@ -10,32 +10,44 @@ const minGraceMs = 100;
 /**
  * - `silent`: the address has not responded, or a local error has prevented the connection.
  * - `responded`: it has, and the earlier handshake or reply is still pending after the grace period.
+ * - `moved`: the same, and the response has come from another IP address or port than `earlierPeer`.
  * - `inconclusive`: it has, but the wait has ended during the grace period.
  */
-export type ProbeResult = 'silent' | 'responded' | 'inconclusive';
+export type ProbeResult = 'silent' | 'responded' | 'moved' | 'inconclusive';
 
 /**
  * Opens a TCP connection that costs the server no handshake. Abort `signal` when the wait for an earlier handshake or reply
  * ends. A server handles connections in order. So if the address responds first, the earlier connection is stuck or leads
  * to another server, unless a router has responded.
  */
-export async function probe(endpoint: Endpoint, signal: AbortSignal): Promise<ProbeResult> {
+export async function probe(
+  endpoint: Endpoint,
+  signal: AbortSignal,
+  earlierPeer?: string,
+): Promise<ProbeResult> {
   const startedAt = now();
-  if (!(await closesOnAlert(endpoint, signal))) return 'silent';
+  const response = await sendAlert(endpoint, signal);
+  if (!response) return 'silent';
   await sleep(Math.max(minGraceMs, now() - startedAt), signal);
-  return signal.aborted ? 'inconclusive' : 'responded';
+  if (signal.aborted) return 'inconclusive';
+  return earlierPeer && response.peer && response.peer !== earlierPeer ? 'moved' : 'responded';
 }
 
-async function closesOnAlert(endpoint: Endpoint, signal: AbortSignal): Promise<boolean> {
+/** Resolves with `undefined` unless the other side closes or refuses the connection. */
+async function sendAlert(
+  endpoint: Endpoint,
+  signal: AbortSignal,
+): Promise<{ readonly peer?: string | undefined } | undefined> {
   try {
     const socket = await dial({ ...endpoint, skipsHandshake: true }, signal);
+    const peer = peerOf(socket);
     signal.addEventListener('abort', () => socket.destroy());
     if (signal.aborted) socket.destroy();
     socket.resume().write(cancelAlert);
     await new Promise((resolve) => socket.once('close', resolve));
-    return !signal.aborted;
+    return signal.aborted ? undefined : { peer };
   } catch (error) {
-    return isRejectedByPeer((error as Error).cause);
+    return isRejectedByPeer((error as Error).cause) ? {} : undefined;
   }
 }
 

@@ -33,11 +33,11 @@ export class SlowBackends {
     const sinceCountedMs = at - (this.#countedUntil.get(key) ?? -Infinity);
     const next = pathAfterProbe({ path, result, mayBeBalanced, sinceCountedMs });
     logProbe(endpoint, next === 'router' ? next : result);
-    if (next !== 'stuck' || !mayBeBalanced) return next;
+    if (next !== 'stuck') return next;
     // The other handshakes that are waiting have their probes within one timeout.
     if (path === 'unknown' && sinceCountedMs >= 0)
       this.#countedUntil.set(key, at + endpoint.connectTimeoutMs);
-    this.#knownUntil.set(key, at + repeatedAttempts * endpoint.connectTimeoutMs);
+    if (mayBeBalanced) this.#knownUntil.set(key, at + repeatedAttempts * endpoint.connectTimeoutMs);
     return next;
   }
 
