@@ -96,6 +96,12 @@ describe('a stuck handshake', () => {
     expect(relay.handshakes).toBe(2);
   });
 
+  it('is replaced if its address leads to another machine before the first probe', async () => {
+    const { open, node } = await start({ isStalled: true });
+    await handshakeTimesOut(open);
+    await works(open, { mapAddress: () => addressOnly(node) });
+  });
+
   /** Lets a handshake time out, and completes it only after the probe of the next attempt has had a response. */
   async function handshakesAfterProbe(open: Open, relay: StallingRelay, changes = {}): Promise<number> {
     const { handshakes, probes } = relay;
@@ -126,6 +132,11 @@ describe('a stuck handshake', () => {
     await setTimeout(5 * connectTimeoutMs);
     expect(await handshakesAfterProbe(open, relay, balanced)).toBe(1);
   });
+});
+
+it("a quick handshake with a sentinel's proxy gives the first reply no extra time", async () => {
+  const { open } = await start();
+  expect((await open({ kind: 'sentinel' })).outlastsTimeout).toBe(false);
 });
 
 describe('a socket that no attempt can continue on is closed', () => {

@@ -22,9 +22,9 @@ export class ServerDelays {
     else if (last) this.#slowness.set(key, { ...last, hasRecovered: true });
   }
 
-  recordCommand(socket: RespSocket, { address, mayBeBalanced }: Endpoint): void {
-    const key = addressKey(address);
-    if (!socket.hasReceivedData && mayBeBalanced?.() && !this.#silentSince.has(key))
+  recordCommand(socket: RespSocket, endpoint: Endpoint): void {
+    const key = addressKey(endpoint.address);
+    if (!socket.hasReceivedData && mayBeProxy(endpoint) && !this.#silentSince.has(key))
       this.#silentSince.set(key, socket.awaitsReplySince ?? now());
   }
 
@@ -45,10 +45,20 @@ export class ServerDelays {
     const sentAt = socket.awaitsReplySince ?? at;
     const mayBeBalanced = endpoint.mayBeBalanced?.() === true;
     const waitMs = replyWaitMs(this.#slowness.get(key), {
-      ...{ sentAt, mayBeBalanced, isFirst: !socket.hasReceivedData, timeoutMs: endpoint.commandTimeoutMs },
+      ...{
+        sentAt,
+        mayBeProxy: mayBeProxy(endpoint),
+        isFirst: !socket.hasReceivedData,
+        timeoutMs: endpoint.commandTimeoutMs,
+      },
       silentMs: sentAt - (this.#silentSince.get(key) ?? sentAt),
     });
     const keptMs = at - (socket.keptSince ?? at);
     return { waitedMs: at - sentAt, waitMs, keptMs, ageMs: at - socket.openedAt, mayBeBalanced };
   }
+}
+
+/** Any sentinel counts, because a link that waits for a stuck proxy misses the events of a failover. */
+function mayBeProxy({ kind, mayBeBalanced }: Endpoint): boolean {
+  return kind === 'sentinel' || mayBeBalanced?.() === true;
 }

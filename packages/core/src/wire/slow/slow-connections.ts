@@ -33,8 +33,9 @@ import { maxWaitMs } from './slowness.ts';
  *    kept for five timeouts (`slow-backends.ts`).
  * 7. A slow reply causes a probe too. If that gets a response first, the waiting sockets are closed at their timeouts. This
  *    also happens only once in 30 s.
- * 8. A first reply gets extra time only after a slow handshake or a long silence. A socket that is 30 s old gets none.
- * 9. Another caller may continue a pending handshake, but not a socket.
+ * 8. A first reply gets extra time only after a slow handshake or a long silence. This applies to every sentinel too.
+ * 9. A socket that is 30 s old gets no extra time.
+ * 10. Another caller may continue a pending handshake, but not a socket.
  */
 
 /** The endpoint of a caller that retries by itself. */

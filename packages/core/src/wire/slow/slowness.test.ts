@@ -5,7 +5,7 @@ type Delay = readonly [startedAt: number, endedAt: number];
 
 const stall: Delay = [0, 8000];
 const again: Delay = [8500, 10_000];
-const balanced = { isFirst: true, mayBeBalanced: true };
+const balanced = { isFirst: true, mayBeProxy: true };
 
 it.each<[string, Delay[], Partial<AwaitedReply>, number]>([
   ['an established connection', [], {}, 0],
@@ -29,6 +29,6 @@ it.each<[string, Delay[], Partial<AwaitedReply>, number]>([
     (last, delay) => recordDelay(last, ...delay),
     undefined,
   );
-  const defaults = { sentAt: 0, isFirst: false, mayBeBalanced: false, silentMs: 0, timeoutMs: 1000 };
+  const defaults = { sentAt: 0, isFirst: false, mayBeProxy: false, silentMs: 0, timeoutMs: 1000 };
   expect(replyWaitMs(slowness, { ...defaults, ...reply })).toBe(expected);
 });

@@ -10,7 +10,7 @@ export const maxWaitMs = 30_000;
 /** A server that stays slow delays the next command too, which is sent within this time. */
 const staysSlowMs = 2000;
 
-/** For this many timeouts, a silent address that may be a load balancer gets a new connection after each one. */
+/** For this many timeouts, a silent address that may be a proxy gets a new connection after each one. */
 const repeatedTimeouts = 10;
 
 /** The last handshake or reply that a server has completed late. */
@@ -35,8 +35,8 @@ export interface AwaitedReply {
   readonly sentAt: number;
   /** Whether the connection has not had a reply yet. */
   readonly isFirst: boolean;
-  /** See `Endpoint.mayBeBalanced`. */
-  readonly mayBeBalanced: boolean;
+  /** Whether a quick handshake may have been with a proxy or a load balancer, and not with the server. */
+  readonly mayBeProxy: boolean;
   /** For how long no new connection to this address has had a reply. */
   readonly silentMs: number;
   readonly timeoutMs: number;
@@ -45,13 +45,13 @@ export interface AwaitedReply {
 /** How long a connection is kept for a reply in spite of the command timeout. */
 export function replyWaitMs(
   slowness: Slowness | undefined,
-  { sentAt, isFirst, mayBeBalanced, silentMs, timeoutMs }: AwaitedReply,
+  { sentAt, isFirst, mayBeProxy, silentMs, timeoutMs }: AwaitedReply,
 ): number {
   if (isSlowAt(slowness, sentAt)) return isFirst ? maxWaitMs : slowness.nextWaitMs;
   if (!isFirst) return 0;
-  if (!mayBeBalanced) return maxWaitMs;
-  // A quick handshake may have been with a load balancer, which can lead the next connection to a healthy server. But a
-  // server that only gets to accept connections looks the same, so a long silence makes the handshakes less frequent.
+  if (!mayBeProxy) return maxWaitMs;
+  // A proxy can lead the next connection to a healthy server, or over a path that works again. But a server that only gets
+  // to accept connections looks the same, so a long silence makes the handshakes less frequent.
   return Math.min(Math.max(0, silentMs - repeatedTimeouts * timeoutMs) / 4, maxWaitMs);
 }
 
