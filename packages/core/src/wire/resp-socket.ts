@@ -49,7 +49,7 @@ export class RespSocket {
   onReply: ((sentAt: number) => void) | undefined;
   lastByteAt: number = now();
   hasReceivedData = false;
-  /** When the socket was first kept for another attempt; see `slow/`. A reply that is still awaited clears it. */
+  /** When the socket was first kept for another attempt; see `slow/`. A reply that arrives in time clears it. */
   keptSince: number | undefined;
   /** The first reply, if it is an error and no other has followed. A full server sends one before it disconnects. */
   refusal: ReplyError | undefined;

@@ -23,8 +23,8 @@ import { maxWaitMs } from './slowness.ts';
  * 3. A monitor's socket is closed only by an attempt that checks for a dead connection, because that check also closes the
  *    clients' sockets. So it gets one more attempt where another socket would be closed.
  * 4. Each retry of a handshake probes the address (`probe.ts`). A response after a silent probe shows that the path works
- *    again, so the handshake is replaced. So it is, once in 30 s, if another machine responds. Any other response may come
- *    from a router, and ends the probes.
+ *    again, so the handshake is replaced. A response from another machine replaces it too, but only once in 30 s. Any
+ *    other response may come from a router, and ends the probes.
  * 5. A connection that no attempt can continue on is closed.
  *
  * Where the address may be a load balancer, a new connection can reach a healthy server. So there:
