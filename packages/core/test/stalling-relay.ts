@@ -14,6 +14,8 @@ export class StallingRelay {
   probes = 0;
   /** While set, new connections get no response. */
   isStalled = false;
+  /** While set, each connection inverts `isStalled`, as with round robin over a hung server and a healthy one. */
+  alternates = false;
   /** A router closes a probe without asking the server, and a proxy may wait for more data. */
   onProbe: 'forward' | 'close' | 'ignore' = 'forward';
   readonly #to: Address;
@@ -66,6 +68,7 @@ export class StallingRelay {
     }
     if (this.isStalled) this.#stalled.push(() => this.#forward(socket, first));
     else this.#forward(socket, first);
+    if (this.alternates) this.isStalled = !this.isStalled;
   }
 
   #forward(socket: Socket, first: Buffer): void {

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import type { LookupFunction } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { eventually, until, type Address } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
@@ -99,7 +100,35 @@ describe('a stuck handshake', () => {
   it('is replaced if its address leads to another machine before the first probe', async () => {
     const { open, node } = await start({ isStalled: true });
     await handshakeTimesOut(open);
-    await works(open, { mapAddress: () => addressOnly(node) });
+    const { peer } = await works(open, { mapAddress: () => addressOnly(node) });
+    expect(peer).toBe(`${node.host} ${node.port}`);
+  });
+
+  async function connectsWithin(attempts: number, open: Open, changes = {}): Promise<boolean> {
+    for (let count = 0; count < attempts; count++)
+      if (await open({ connectTimeoutMs: 300, ...changes }).catch(() => undefined)) return true;
+    return false;
+  }
+
+  it("is repeated without probes after the limit, because they may have taken the healthy server's turns", async () => {
+    const { open, relay } = await start({ isStalled: true, limitMs: 900 });
+    relay.alternates = true;
+    expect(await connectsWithin(25, open)).toBe(true);
+  });
+
+  it('is repeated without probes at once if a name alternates between two machines', async () => {
+    const { open, relay, node } = await start({ isStalled: true });
+    let turn = 0;
+    // Error messages map the address too, so only the connections count as turns.
+    const lookup: LookupFunction = (_name, _options, done) => {
+      turn += 1;
+      done(null, host, 4);
+    };
+    const mapAddress = (): Address => ({
+      host: 'localhost',
+      port: turn % 2 ? node.port : relay.address.port,
+    });
+    expect(await connectsWithin(25, open, { mapAddress, lookup })).toBe(true);
   });
 
   /** Lets a handshake time out, and completes it only after the probe of the next attempt has had a response. */

@@ -2,21 +2,28 @@ import { expect, it } from 'vitest';
 import {
   continuing,
   keeping,
+  mayBeOutOfTurn,
   outlastsTimeout,
   pathAfterProbe,
   type Facts,
   type HandshakeProbe,
   type NextAttempt,
   type ReplyTimes,
+  type ResponseTimes,
 } from './decisions.ts';
 
-type Situation = Facts & NextAttempt & ReplyTimes & HandshakeProbe & { readonly isBackendSlow: boolean };
+type Situation = Facts &
+  NextAttempt &
+  ReplyTimes &
+  HandshakeProbe &
+  ResponseTimes & { readonly isBackendSlow: boolean };
 
 const usual: Situation = {
   ...{ stage: 'silent', caller: 'retries', isMonitor: false, mayBeBalanced: false },
   ...{ isSameCaller: true, login: 'same', isBackendSlow: false },
   ...{ waitedMs: 0, waitMs: 30_000, keptMs: 0, ageMs: 0 },
   ...{ path: 'unknown', result: 'responded', sinceCountedMs: Infinity },
+  ...{ sinceResponseMs: 0, connectTimeoutMs: 1000 },
 };
 
 const decide = {
@@ -27,6 +34,7 @@ const decide = {
       .join(' '),
   continue: continuing,
   probe: pathAfterProbe,
+  retry: (situation: Situation) => (mayBeOutOfTurn(situation, 30_000) ? 'repeat' : 'keep'),
 };
 
 const balanced = { mayBeBalanced: true };
@@ -80,6 +88,11 @@ it.each<[keyof typeof decide, string, Partial<Situation>, string]>([
   ['probe', 'the same after 30 s', { ...balanced, sinceCountedMs: 30_000 }, 'stuck'],
   ['probe', 'a first response from another machine', { result: 'moved' }, 'stuck'],
   ['probe', 'the same again, as with round-robin DNS', { result: 'moved', sinceCountedMs: 0 }, 'router'],
+
+  ['retry', 'only probes have had responses for a while', { sinceResponseMs: 29_999 }, 'keep'],
+  ['retry', 'the same for 30 s', { sinceResponseMs: 30_000 }, 'repeat'],
+  ['retry', 'five timeouts later', { sinceResponseMs: 35_000 }, 'keep'],
+  ['retry', 'another 30 s later', { sinceResponseMs: 65_000 }, 'repeat'],
 ])('%s: %s', (decision, _, situation, expected) => {
   expect(decide[decision]({ ...usual, ...situation })).toBe(expected);
 });

@@ -111,3 +111,23 @@ export function pathAfterProbe({ path, result, mayBeBalanced, sinceCountedMs }: 
   const mayBeOtherServer = mayBeBalanced || result === 'moved';
   return mayBeOtherServer && (sinceCountedMs < 0 || sinceCountedMs >= maxWaitMs) ? 'stuck' : 'router';
 }
+
+/**
+ * With round robin, each probe can take the healthy server's turn, and each handshake the hung one's. So once a probe has
+ * shown a slow server, no connection is kept for this many timeouts, and therefore none is probed.
+ */
+export const repeatedAttempts = 5;
+
+export interface ResponseTimes {
+  /** The time since a probe first got a response, or 0 if a handshake has completed since. */
+  readonly sinceResponseMs: number;
+  readonly connectTimeoutMs: number;
+}
+
+/** Whether only probes have had responses for the whole limit. The repeated attempts then follow, after each further limit too. */
+export function mayBeOutOfTurn(
+  { sinceResponseMs, connectTimeoutMs }: ResponseTimes,
+  limitMs: number,
+): boolean {
+  return sinceResponseMs % (limitMs + repeatedAttempts * connectTimeoutMs) >= limitMs;
+}

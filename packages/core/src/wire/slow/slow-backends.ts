@@ -1,16 +1,10 @@
 import { addressKey } from '../../address.ts';
 import { after, now } from '../../clock.ts';
 import type { Endpoint } from '../dial.ts';
-import { pathAfterProbe, type Path } from './decisions.ts';
+import { mayBeOutOfTurn, pathAfterProbe, repeatedAttempts, type Path } from './decisions.ts';
 import { logProbe } from './log.ts';
 import { probe, type ProbeResult } from './probe.ts';
 import { maxWaitMs } from './slowness.ts';
-
-/**
- * Once a probe has shown a slow server behind an address, no connection is kept for this many timeouts. Otherwise a
- * round-robin balancer could send each probe to the healthy server, and each handshake to the slow one.
- */
-const repeatedAttempts = 5;
 
 /** Tracks the addresses at which a new connection has responded sooner than an earlier one, as behind a load balancer. */
 export class SlowBackends {
@@ -20,9 +14,26 @@ export class SlowBackends {
   readonly #nextProbeAt = new Map<string, number>();
   /** Until when a response to a handshake's first probe has last counted, by address key. */
   readonly #countedUntil = new Map<string, number>();
+  /** When a handshake's probe first got a response, if no handshake has completed since, by address key. */
+  readonly #respondedAt = new Map<string, number>();
+  readonly #limitMs: number;
 
-  has({ address }: Endpoint): boolean {
-    return now() < (this.#knownUntil.get(addressKey(address)) ?? 0);
+  constructor(limitMs: number) {
+    this.#limitMs = limitMs;
+  }
+
+  has({ address, connectTimeoutMs }: Endpoint): boolean {
+    const at = now();
+    const key = addressKey(address);
+    const sinceResponseMs = at - (this.#respondedAt.get(key) ?? at);
+    return (
+      at < (this.#knownUntil.get(key) ?? 0) ||
+      mayBeOutOfTurn({ sinceResponseMs, connectTimeoutMs }, this.#limitMs)
+    );
+  }
+
+  recordCompletedHandshake({ address }: Endpoint): void {
+    this.#respondedAt.delete(addressKey(address));
   }
 
   /** Returns what is known about the handshake after this probe. */
@@ -33,11 +44,14 @@ export class SlowBackends {
     const sinceCountedMs = at - (this.#countedUntil.get(key) ?? -Infinity);
     const next = pathAfterProbe({ path, result, mayBeBalanced, sinceCountedMs });
     logProbe(endpoint, next === 'router' ? next : result);
-    if (next !== 'stuck') return next;
+    if (next !== 'stuck' && next !== 'router') return next;
+    if (!this.#respondedAt.has(key)) this.#respondedAt.set(key, at);
+    if (next === 'router') return next;
+    const isFirst = path === 'unknown';
     // The other handshakes that are waiting have their probes within one timeout.
-    if (path === 'unknown' && sinceCountedMs >= 0)
-      this.#countedUntil.set(key, at + endpoint.connectTimeoutMs);
-    if (mayBeBalanced) this.#knownUntil.set(key, at + repeatedAttempts * endpoint.connectTimeoutMs);
+    if (isFirst && sinceCountedMs >= 0) this.#countedUntil.set(key, at + endpoint.connectTimeoutMs);
+    if (isFirst || mayBeBalanced)
+      this.#knownUntil.set(key, at + repeatedAttempts * endpoint.connectTimeoutMs);
     return next;
   }
 

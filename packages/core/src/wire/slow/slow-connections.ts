@@ -23,8 +23,8 @@ import { maxWaitMs } from './slowness.ts';
  * 3. A monitor's socket is closed only by an attempt that checks for a dead connection, because that check also closes the
  *    clients' sockets. So it gets one more attempt where another socket would be closed.
  * 4. Each retry of a handshake probes the address (`probe.ts`). A response after a silent probe shows that the path works
- *    again, so the handshake is replaced. A response from another machine replaces it too, but only once in 30 s. Any
- *    other response may come from a router, and ends the probes.
+ *    again, so the handshake is replaced. A response from another machine counts as in rule 6. Any other may come from a
+ *    router, and ends the probes. If no handshake completes within 30 s of a response, nothing is kept for five timeouts.
  * 5. A connection that no attempt can continue on is closed.
  *
  * Where the address may be a load balancer, a new connection can reach a healthy server. So there:
@@ -59,13 +59,14 @@ export class SlowConnections {
   /** The handshakes that an attempt is waiting for. */
   readonly #awaited = new Map<Handshake, Endpoint>();
   readonly #delays = new ServerDelays();
-  readonly #slowBackends = new SlowBackends();
+  readonly #slowBackends: SlowBackends;
   readonly #closing: AbortSignal;
   readonly #limitMs: number;
 
   constructor(closing: AbortSignal, limitMs: number = maxWaitMs) {
     this.#closing = closing;
     this.#limitMs = limitMs;
+    this.#slowBackends = new SlowBackends(limitMs);
     closing.addEventListener('abort', () => [...this.#entries].forEach(destroy));
   }
 
@@ -159,6 +160,7 @@ export class SlowConnections {
   #startHandshake(endpoint: Endpoint): Handshake {
     const handshake = new Handshake(endpoint, (socket) => {
       this.#delays.recordWait(endpoint, handshake.startedAt);
+      this.#slowBackends.recordCompletedHandshake(endpoint);
       socket.onReply = (sentAt) => this.#delays.recordReply(endpoint, sentAt);
       // Until its first reply, a dropped connection looks like a slow one. So that reply must not wait for the next attempt.
       if (!this.#awaited.has(handshake)) socket.ping();
