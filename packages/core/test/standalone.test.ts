@@ -10,7 +10,7 @@ import {
   type FakeNode,
 } from '@switchmaster/testing';
 import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   addressOf,
   createClientFactory,
@@ -20,6 +20,9 @@ import {
   type Resolver,
 } from '../src/index.ts';
 import { FollowingConnection } from '../src/adapter/index.ts';
+import { parseResolverOptions } from '../src/options/deployment.ts';
+import { NodeSet, type ParsedNodeSetOptions } from '../src/standalone/node-set.ts';
+import { endpointAt } from '../src/wire/dial.ts';
 import {
   addressOnly,
   sendCommand,
@@ -221,6 +224,17 @@ describe('the endpoint of a managed service', () => {
     expect(next.received).toEqual([]);
     record = next.host;
     expect(await write(resolver)).toBe(formatAddress(next));
+  });
+
+  it('is not added to a copy of `tls`, for which the certificates would be parsed again', async () => {
+    const address = await deadAddress();
+    const lookup: LookupFunction = (_name, _options, callback) => callback(null, address.host, 4);
+    const options = parseResolverOptions({ url: `rediss://cache.test:${address.port}`, node: { lookup } });
+    const nodes = new NodeSet(options.source as ParsedNodeSetOptions);
+    onTestFinished(() => nodes.close());
+    const base = endpointAt(address, 'node', options.node, options);
+    await eventually(() => expect(nodes.adaptEndpoint(base).hostName).toBe('cache.test'));
+    expect(nodes.adaptEndpoint(base).tls).toBe(options.node.tls ?? 'the TLS options');
   });
 
   it('is the TLS server name for the clients of a factory, which get an IP address', async () => {

@@ -124,12 +124,11 @@ export class NodeSet {
 
   /** Adds the TLS server name, which is lost when a host name is resolved to IP addresses, and limits the queries. */
   #directEndpoint(endpoint: Endpoint): Endpoint {
-    const servername = this.#hostNames.get(addressKey(endpoint.address));
-    const tls = endpoint.tls && servername ? { servername, ...endpoint.tls } : endpoint.tls;
+    const hostName = this.#hostNames.get(addressKey(endpoint.address));
     const fallbacks = new PingOnlyFallbacks(endpoint.fallbacks, () =>
       this.#pingOnly.has(addressKey(endpoint.address)),
     );
-    return { ...endpoint, tls, fallbacks, isStandalone: true, mayBeBalanced: () => true };
+    return { ...endpoint, hostName, fallbacks, isStandalone: true, mayBeBalanced: () => true };
   }
 
   async #refresh(): Promise<void> {
