@@ -110,7 +110,7 @@ describe('a stuck handshake', () => {
     return false;
   }
 
-  it("is repeated without probes after the limit, because they may have taken the healthy server's turns", async () => {
+  it('is repeated without probes after the limit, because only the probes may reach the healthy server', async () => {
     const { open, relay } = await start({ isStalled: true, limitMs: 900 });
     relay.alternates = true;
     expect(await connectsWithin(25, open)).toBe(true);

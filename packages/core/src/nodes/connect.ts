@@ -38,7 +38,10 @@ export interface DialRequest {
   readonly onRetry?: ((error: SwitchmasterError) => void) | undefined;
 }
 
-/** Tells the slow connections that a call has left behind, as to a replica, that it makes no further attempt. */
+/**
+ * Aborts a call's signal when the call ends. It may have left a slow connection to another node, which is then closed or
+ * passed to the next call.
+ */
 const callEnded = new GiveUpError();
 
 /** Retries until a node with the requested role replies; see {@link Resolver.connect}. */

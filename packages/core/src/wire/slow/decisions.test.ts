@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import {
   continuing,
   keeping,
-  mayBeOutOfTurn,
+  isRetryWithoutProbesDue,
   outlastsTimeout,
   pathAfterProbe,
   type Facts,
@@ -34,7 +34,7 @@ const decide = {
       .join(' '),
   continue: continuing,
   probe: pathAfterProbe,
-  retry: (situation: Situation) => (mayBeOutOfTurn(situation, 30_000) ? 'repeat' : 'keep'),
+  retry: (situation: Situation) => (isRetryWithoutProbesDue(situation, 30_000) ? 'repeat' : 'keep'),
 };
 
 const balanced = { mayBeBalanced: true };

@@ -113,7 +113,7 @@ export function pathAfterProbe({ path, result, mayBeBalanced, sinceCountedMs }: 
 }
 
 /**
- * With round robin, each probe can take the healthy server's turn, and each handshake the hung one's. So once a probe has
+ * With round robin, each probe can reach the healthy server, and each handshake the hung one. So once a probe has
  * shown a slow server, no connection is kept for this many timeouts, and therefore none is probed.
  */
 export const repeatedAttempts = 5;
@@ -124,8 +124,11 @@ export interface ResponseTimes {
   readonly connectTimeoutMs: number;
 }
 
-/** Whether only probes have had responses for the whole limit. The repeated attempts then follow, after each further limit too. */
-export function mayBeOutOfTurn(
+/**
+ * If probes get responses but no handshake completes, two periods alternate: connections are kept for the limit, and then
+ * not for {@link repeatedAttempts} timeouts. Returns whether this is the second one.
+ */
+export function isRetryWithoutProbesDue(
   { sinceResponseMs, connectTimeoutMs }: ResponseTimes,
   limitMs: number,
 ): boolean {

@@ -1,7 +1,7 @@
 import { addressKey } from '../../address.ts';
 import { after, now } from '../../clock.ts';
 import type { Endpoint } from '../dial.ts';
-import { mayBeOutOfTurn, pathAfterProbe, repeatedAttempts, type Path } from './decisions.ts';
+import { isRetryWithoutProbesDue, pathAfterProbe, repeatedAttempts, type Path } from './decisions.ts';
 import { logProbe } from './log.ts';
 import { probe, type ProbeResult } from './probe.ts';
 import { maxWaitMs } from './slowness.ts';
@@ -28,7 +28,7 @@ export class SlowBackends {
     const sinceResponseMs = at - (this.#respondedAt.get(key) ?? at);
     return (
       at < (this.#knownUntil.get(key) ?? 0) ||
-      mayBeOutOfTurn({ sinceResponseMs, connectTimeoutMs }, this.#limitMs)
+      isRetryWithoutProbesDue({ sinceResponseMs, connectTimeoutMs }, this.#limitMs)
     );
   }
 
