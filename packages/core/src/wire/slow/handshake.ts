@@ -10,7 +10,7 @@ type RecordProbe = (path: Path, result: ProbeResult) => Path;
 /** A TLS connection that is being opened. Once TCP has connected, a timeout ends only the wait for it. */
 export class Handshake {
   readonly startedAt: number = now();
-  /** When it was first kept for another attempt. Its socket inherits this. */
+  /** When it was first kept for another attempt. Its socket starts without that time. */
   keptSince: number | undefined;
   readonly #dialing = new AbortController();
   readonly #result: Promise<RespSocket>;
@@ -29,7 +29,6 @@ export class Handshake {
     };
     this.#result = dial(endpoint, this.#dialing.signal, onSlow).then((socket) => {
       this.#socket = new RespSocket(socket, endpoint.replyLimits);
-      this.#socket.keptSince = this.keptSince;
       if (this.#dialing.signal.aborted) socket.destroy();
       onDone(this.#socket);
       return this.#socket;
