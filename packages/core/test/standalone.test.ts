@@ -99,6 +99,18 @@ describe('a standalone node', () => {
     expect(await write(resolver)).toBe(formatAddress(node));
   });
 
+  it.each([
+    ['master', undefined],
+    ['replica', 'None of the nodes is a master'],
+  ] as const)('is queried with HELLO if INFO has no role: %s', async (role, problem) => {
+    await using node = await startFakeNode({ host: loopback, role });
+    node.reply('role', rejection('ROLE'));
+    node.reply('info', '$15\r\n# Replication\r\n\r\n');
+    await using resolver = createResolver({ ...fastIntervals, nodes: [addressOnly(node)] });
+    if (problem) await eventually(() => expect(resolver.diagnose()?.message).toContain(problem));
+    else expect(await write(resolver)).toBe(formatAddress(node));
+  });
+
   it('is awaited while it starts', async () => {
     const address = await deadAddress();
     await using resolver = createResolver({ ...fastIntervals, nodes: [address] });

@@ -21,7 +21,7 @@ import { Connection } from '../wire/connection.ts';
 import { describeEndpoint, hasReplied, type Endpoint } from '../wire/dial.ts';
 import { hasFallenBack } from '../wire/plain-text-fallback.ts';
 import { reachedServerErrors } from '../wire/reached.ts';
-import { ReplyError } from '../wire/resp/reply.ts';
+import { ReplyError, type Reply } from '../wire/resp/reply.ts';
 import type { RetriedEndpoint } from '../wire/slow/slow-connections.ts';
 import { isBusy, markBusy } from './busy.ts';
 
@@ -84,7 +84,8 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
     const handshake = verify ? [nodePingQuery, nodeInstanceQuery] : [nodePingQuery];
     const [reply, pong, info] = await fallbacks.run(connection, [nodeRoleQuery, ...(known ? [] : handshake)]);
     if (reply instanceof ReplyError) throw reply;
-    const role = reply === undefined ? await queryRoleByHello(connection, endpoint) : parseRole(reply);
+    const isDenied = reply === undefined || (endpoint.isStandalone === true && isInfoWithoutRole(reply));
+    const role = isDenied ? await queryRoleByHello(connection, endpoint) : parseRole(reply);
     if (pong instanceof ReplyError && pong.code === 'LOADING') throw loadingError(endpoint);
     if (role === undefined) throw notANodeError(endpoint, Array.isArray(reply) && reply[0] !== 'sentinel');
     const instance = known ?? parseInstance(typeof info === 'string' ? info : '', connection.peer, now());
@@ -101,6 +102,11 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
     const failure = new SwitchmasterError(code, message);
     throw error instanceof ReplyError && error.code === 'BUSY' ? markBusy(failure) : failure;
   }
+}
+
+/** Some managed services reply with only the heading of a section that they lack. */
+function isInfoWithoutRole(reply: Reply): boolean {
+  return typeof reply === 'string' && !reply.includes('role:');
 }
 
 /** The error to report when a node's role could not be queried. */
