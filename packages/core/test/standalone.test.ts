@@ -21,7 +21,8 @@ import {
 } from '../src/index.ts';
 import { FollowingConnection } from '../src/adapter/index.ts';
 import { parseResolverOptions } from '../src/options/deployment.ts';
-import { NodeSet, type ParsedNodeSetOptions } from '../src/standalone/node-set.ts';
+import { NodeSet } from '../src/standalone/node-set.ts';
+import type { ParsedNodeSetOptions } from '../src/standalone/types.ts';
 import { endpointAt } from '../src/wire/dial.ts';
 import {
   addressOnly,
@@ -99,16 +100,14 @@ describe('a standalone node', () => {
     expect(await write(resolver)).toBe(formatAddress(node));
   });
 
-  it.each([
-    ['master', undefined],
-    ['replica', 'None of the nodes is a master'],
-  ] as const)('is queried with HELLO if INFO has no role: %s', async (role, problem) => {
-    await using node = await startFakeNode({ host: loopback, role });
+  it('is queried with HELLO if INFO has no role', async () => {
+    await using node = await startFakeNode({ host: loopback, role: 'replica' });
     node.reply('role', rejection('ROLE'));
     node.reply('info', '$15\r\n# Replication\r\n\r\n');
     await using resolver = createResolver({ ...fastIntervals, nodes: [addressOnly(node)] });
-    if (problem) await eventually(() => expect(resolver.diagnose()?.message).toContain(problem));
-    else expect(await write(resolver)).toBe(formatAddress(node));
+    await eventually(() => expect(resolver.diagnose()?.message).toContain('None of the nodes is a master'));
+    node.promote();
+    expect(await write(resolver)).toBe(formatAddress(node));
   });
 
   it('is awaited while it starts', async () => {
@@ -185,36 +184,13 @@ describe('several nodes', () => {
 });
 
 describe('the endpoint of a managed service', () => {
-  it.for<[string, (old: FakeNode, next: FakeNode) => void]>([
-    ['is a replica now', (old, next) => old.demote(addressOnly(next))],
-    ['still reports the role master', () => {}],
-  ])('resolves to a new node after a failover, while the old one %s', async ([, demote], context) => {
-    requireLoopbacks(context);
-    const hosts = [loopback, loopback.replace(/\d+$/, '2')] as const;
-    await using old = await startFakeNode({ host: hosts[0] });
-    await using next = await startFakeNode({ host: hosts[1], port: old.port, role: 'replica', master: old });
-    let connectedAddress: string = hosts[0];
-    const lookup: LookupFunction = (_name, _options, callback) => callback(null, connectedAddress, 4);
-    await using resolver = createResolver({
-      ...fastIntervals,
-      nodes: `cache.test:${old.port}`,
-      node: { lookup },
-    });
-    expect(await resolver.master(within(20_000))).toEqual(addressOnly(old));
-    next.promote();
-    demote(old, next);
-    connectedAddress = hosts[1];
-    await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(next)));
-    expect(await write(resolver)).toBe(formatAddress(next));
-  });
-
   it('is used to verify the certificate', async () => {
     const tls = selfSignedCertificate({ hosts: ['cache.test'] });
     await using node = await startFakeNode({ host: loopback, tls });
     const lookup: LookupFunction = (_name, _options, callback) => callback(null, loopback, 4);
     const options = { node: { lookup, tls: { ca: tls.ca } }, ...fastIntervals };
     await using resolver = createResolver({ ...options, url: `rediss://cache.test:${node.port}` });
-    expect(await write(resolver)).toBe(formatAddress(node));
+    expect(await write(resolver)).toBe(`cache.test:${node.port}`);
     await using other = createResolver({ ...options, url: `rediss://other.test:${node.port}` });
     await eventually(() =>
       expect(other.master(expiredSignal())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR' }),
@@ -235,7 +211,8 @@ describe('the endpoint of a managed service', () => {
     await eventually(() => expect(resolver.diagnose()?.message).toContain('failed certificate verification'));
     expect(next.received).toEqual([]);
     record = next.host;
-    expect(await write(resolver)).toBe(formatAddress(next));
+    await write(resolver);
+    expect(next.data.get('key')).toBe('value');
   });
 
   it('is not added to a copy of `tls`, for which the certificates would be parsed again', async () => {

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { after } from '../clock.ts';
 import type { SwitchmasterError } from '../errors.ts';
+import { isReplaced } from '../nodes/client-sockets.ts';
 import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
 import type { Follower, HeldCommands } from '../topology/state/follower.ts';
 import { addressOf } from '../wire/socket-address.ts';
@@ -80,7 +81,7 @@ export class ConnectionFollower implements Follower {
 
   move(to: NodeAddress | undefined): void {
     // A connection that was opened late in the failover may already be connected to the new master.
-    if (isSameNode(this.address, to)) return this.release();
+    if (isSameNode(this.address, to) && !isReplaced(this.socket)) return this.release();
     this.clearTimer();
     this.isHeld = false;
     this.#owner.reconnect(to);

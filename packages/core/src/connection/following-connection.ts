@@ -5,10 +5,12 @@ import { allowsReads } from '../cross-copy.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { ConnectRole } from '../nodes/dial-context.ts';
+import { runIdOf } from '../nodes/run-id.ts';
 import { releaseUnused } from '../nodes/unused-sockets.ts';
 import { diagnose } from '../resolver/diagnose.ts';
 import type { ConnectOptions, Resolver } from '../resolver/resolver.ts';
 import { GiveUpError } from '../waiters.ts';
+import { peerOf } from '../wire/dial.ts';
 import { addressOf } from '../wire/socket-address.ts';
 import { ConnectionFollower, isSameNode, type ConnectionOwner } from './connection-follower.ts';
 import { PreferredReplicas } from './preferred-replicas.ts';
@@ -231,13 +233,25 @@ export class FollowingConnection {
   async #moveToBetterNode(): Promise<void> {
     const { address } = this;
     const isUnfit = this.#resolver.topology.unfit?.some((one) => isSameNode(one, address)) === true;
-    const { newReplicas } = this.#replicas;
+    const newReplicas = this.#replicas.newReplicas(address);
     if ((!isUnfit && newReplicas.length === 0) || this.#dialing || this.isHeld) return;
     const socket = await this.#connect().catch(() => undefined);
     this.#dialing = undefined;
+    const isSameServer = socket !== undefined && this.#leadsToCurrentServer(socket);
     if (socket) releaseUnused(socket);
     const better = socket && addressOf(socket);
-    if (!better || isSameNode(better, address) || this.#closed) return;
+    if (!better || isSameNode(better, address) || isSameServer || this.#closed) return;
     if (isUnfit || newReplicas.some((one) => isSameNode(one, better))) this.#follower.drainAndMove(better);
+  }
+
+  /** Without Sentinel, a promoted replica is known by its IP address to its readers, and by its host name as the master. */
+  #leadsToCurrentServer(socket: Socket): boolean {
+    const current = this.#follower.socket;
+    if (current === undefined || this.#resolver.topology.sentinels.length > 0) return false;
+    return (
+      runIdOf(socket) !== undefined &&
+      runIdOf(socket) === runIdOf(current) &&
+      peerOf(socket) === peerOf(current)
+    );
   }
 }

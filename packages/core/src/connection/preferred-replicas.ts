@@ -29,8 +29,12 @@ export class PreferredReplicas {
    * The healthy replicas that have appeared since the last selection. Empty if there is no selector, because all
    * replicas are then equally good.
    */
-  get newReplicas(): readonly NodeAddress[] {
+  newReplicas(current: NodeAddress | undefined): readonly NodeAddress[] {
     if (!this.#prefer) return [];
-    return this.#resolver.replicas().filter((one) => !this.#known.some((known) => sameAddress(one, known)));
+    const replicas = this.#resolver.replicas();
+    const isListed = current !== undefined && replicas.some((one) => sameAddress(one, current));
+    // Without Sentinel, DNS may only have rotated to another replica, which cannot be compared with the current one.
+    if (!isListed && this.#resolver.topology.sentinels.length === 0) return [];
+    return replicas.filter((one) => !this.#known.some((known) => sameAddress(one, known)));
   }
 }

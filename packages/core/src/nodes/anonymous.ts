@@ -1,20 +1,16 @@
 import { asSwitchmasterError } from '../errors.ts';
 import { Connection } from '../wire/connection.ts';
-import type { DialContext, DialFailure, DialSuccess } from './dial-context.ts';
+import type { DialFailure, DialSuccess } from './dial-context.ts';
 
 /** Replaces a connection whose role has been checked by another one to the same server, on which no password is sent. */
 export async function withoutLogin(
-  context: DialContext,
   checked: DialSuccess,
   signal: AbortSignal,
 ): Promise<DialSuccess | DialFailure> {
   if (!checked.connection.login.hasPassword) return checked;
   const { peer } = checked.connection;
   try {
-    const connection = await Connection.open(
-      { ...context.endpoint(checked.address), credentials: {} },
-      signal,
-    );
+    const connection = await Connection.open({ ...checked.endpoint, credentials: {} }, signal);
     await connection.skipEarlierReplies();
     if (connection.peer === peer) return { ...checked, connection };
     // The host name has resolved to another server this time.

@@ -2,14 +2,35 @@ import type { Socket } from 'node:net';
 import { addressKey, formatAddress, sameAddress, type NodeAddress } from '../address.ts';
 import { after } from '../clock.ts';
 import { SwitchmasterError } from '../errors.ts';
+import type { Instance } from '../topology/replies/node-role.ts';
 import { addressOf } from '../wire/socket-address.ts';
+
+/**
+ * Why clients' sockets to a node may be stale.
+ *
+ * - `dead`: the monitor's connection was silently dropped, although the node is up.
+ * - `address-reused`: the address belongs to a different server now.
+ */
+export type StaleSocketReason = 'dead' | 'address-reused';
+
+/** The process at the other end of a socket. */
+export type ServerProcess = Pick<Instance, 'peer' | 'runId'>;
+
+export type SocketFilter = (server: ServerProcess | undefined) => boolean;
+
+const replaced = new WeakSet<Socket>();
+
+/** Whether a socket was closed because another process has taken over its node's address. */
+export function isReplaced(socket: Socket | undefined): boolean {
+  return socket !== undefined && replaced.has(socket);
+}
 
 /**
  * Tracks the sockets that were handed to clients, in order to close stale ones. A firewall, NAT or load balancer can
  * drop a connection without notifying either end, and TCP takes about 15 minutes to report it.
  */
 export class ClientSockets {
-  readonly #open = new Set<Socket>();
+  readonly #open = new Map<Socket, ServerProcess | undefined>();
   /** One listener for all sockets, to save memory. Node.js calls it with the socket as `this`. */
   readonly #forget: (this: Socket) => void;
   /** Cancel functions of the scheduled checks, by node address. */
@@ -22,8 +43,8 @@ export class ClientSockets {
     };
   }
 
-  add(socket: Socket): void {
-    this.#open.add(socket);
+  add(socket: Socket, server?: ServerProcess): void {
+    this.#open.set(socket, server);
     socket.on('close', this.#forget);
   }
 
@@ -31,10 +52,10 @@ export class ClientSockets {
     this.#open.delete(socket.off('close', this.#forget));
   }
 
-  to(address: NodeAddress): Socket[] {
-    return [...this.#open].filter((socket) => {
+  to(address: NodeAddress, filter: SocketFilter = () => true): Socket[] {
+    return [...this.#open.keys()].filter((socket) => {
       const peer = addressOf(socket);
-      return peer !== undefined && sameAddress(peer, address);
+      return peer !== undefined && sameAddress(peer, address) && filter(this.#open.get(socket));
     });
   }
 
@@ -42,9 +63,9 @@ export class ClientSockets {
    * Destroys the sockets to a node that receive no data within `idleMs`, so that their clients reconnect. Called when
    * the resolver's own connection to the node was silently dropped.
    */
-  destroyIdle(address: NodeAddress, idleMs: number): void {
+  destroyIdle(address: NodeAddress, idleMs: number, filter?: SocketFilter): void {
     const key = addressKey(address);
-    const candidates = this.to(address).map((socket) => ({ socket, bytesRead: socket.bytesRead }));
+    const candidates = this.to(address, filter).map((socket) => ({ socket, bytesRead: socket.bytesRead }));
     this.#idleChecks.get(key)?.();
     const cancel = after(idleMs, () => {
       this.#idleChecks.delete(key);
@@ -55,9 +76,12 @@ export class ClientSockets {
     this.#idleChecks.set(key, cancel);
   }
 
-  /** Destroys all sockets to an address that now belongs to a different server. */
-  destroyAll(address: NodeAddress): void {
-    for (const socket of this.to(address)) socket.destroy(addressReusedError(address));
+  /** Destroys the sockets to an address that now belongs to a different server: all, or those to the former process. */
+  destroyAll(address: NodeAddress, isFormer?: SocketFilter): void {
+    for (const socket of this.to(address, isFormer)) {
+      if (isFormer) replaced.add(socket);
+      socket.destroy(addressReusedError(address));
+    }
   }
 
   /** Cancels the checks. The sockets stay open, because the clients own them. */

@@ -59,7 +59,7 @@ export async function connect(
     const socket = markAddress(result.connection.detach(), result.address);
     markAuthenticated(socket, !request.anonymous && result.connection.login.hasPassword);
     markRunId(socket, result.role.instance?.runId);
-    context.trackSocket(socket);
+    context.trackSocket(socket, result.role.instance ?? { peer: result.connection.peer, runId: undefined });
     if (request.role === 'replica') allowRelease(socket, result.connection, context);
     return socket;
   } finally {
@@ -124,8 +124,7 @@ async function dialWithRetries(
   for (let delay = backoff({ initialMs: 10, maxMs: 500 }); ; delay = delay.next()) {
     throwIfAborted(signal, diagnose);
     const dialed = await dialOnce(context, request, signal);
-    const result =
-      request.anonymous && dialed.connection ? await withoutLogin(context, dialed, signal) : dialed;
+    const result = request.anonymous && dialed.connection ? await withoutLogin(dialed, signal) : dialed;
     // A connection can close while other nodes are still being probed.
     if (result.connection && !result.connection.isClosed) return result;
     throwIfAborted(signal, diagnose);

@@ -1,13 +1,13 @@
-import type { Socket } from 'node:net';
+import { isIP, type Socket } from 'node:net';
 import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
 import { SwitchmasterError } from '../errors.ts';
 import type { ReadCandidates } from '../topology/replicas/replicas.ts';
 import type { Fitness } from '../topology/replicas/replica-fitness.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
 import type { Connection } from '../wire/connection.ts';
-import type { Endpoint } from '../wire/dial.ts';
 import { isBusy } from './busy.ts';
-import { nodeFailure, queryRole, queryBusyRole, openNodeForQuery } from './node.ts';
+import type { ServerProcess } from './client-sockets.ts';
+import { nodeFailure, queryRole, queryBusyRole, openNodeForQuery, type NodeEndpoint } from './node.ts';
 
 /** The kind of node to connect to. */
 export type ConnectRole = 'master' | 'replica';
@@ -31,13 +31,13 @@ export interface DialContext {
   busyMaster(): NodeAddress | undefined;
   readCandidates(): ReadCandidates;
   fitnessOf(node: Pick<DialSuccess, 'address' | 'role'>): Fitness;
-  endpoint(address: NodeAddress): Endpoint;
+  endpoint(address: NodeAddress): NodeEndpoint;
   /** See `spare-connections.ts`. */
   takeSpare(address: NodeAddress, signal: AbortSignal): Promise<DialSuccess | undefined>;
   /** Closes the connections to a slow node that are kept for the next attempt. */
   discardAttempts(address: NodeAddress): void;
   /** Registers a socket that is handed to a client. */
-  trackSocket(socket: Socket): void;
+  trackSocket(socket: Socket, server: ServerProcess): void;
   untrackSocket(socket: Socket): void;
   suspect(address: NodeAddress): void;
   /** See `explain()` of `topology/reporting/diagnosis.ts`. */
@@ -50,6 +50,7 @@ export interface DialContext {
 /** A new connection, and the role that its node reported. */
 export interface DialSuccess {
   readonly connection: Connection;
+  readonly endpoint: NodeEndpoint;
   readonly address: NodeAddress;
   readonly role: NodeRole;
 }
@@ -69,14 +70,17 @@ export async function dialAndCheckRole(
   signal: AbortSignal,
   query: typeof queryRole = queryRole,
 ): Promise<DialSuccess | DialFailure> {
-  const endpoint = context.endpoint(address);
+  const known = context.endpoint(address);
+  const endpoint = known.resolve ? { ...known, ...(await known.resolve(signal)) } : known;
   let connection: Connection | undefined;
   try {
     connection = await openNodeForQuery(endpoint, signal);
     const role = await query(connection, endpoint);
     // The query sends nothing if the node has denied all of its commands.
     await connection.skipEarlierReplies();
-    return { connection, address, role };
+    // A replica is known by the IP address that the connection has reached.
+    const isListedByIp = known.resolve && role.kind === 'replica' && isIP(address.host);
+    return { connection, endpoint, address: isListedByIp ? endpoint.address : address, role };
   } catch (error) {
     connection?.destroy();
     return { error: nodeFailure(error, endpoint) };

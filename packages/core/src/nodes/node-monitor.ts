@@ -11,14 +11,6 @@ import { SlowConnections, type RetriedEndpoint } from '../wire/slow/slow-connect
 import { checkRoleOrDeadSocket, withCheckBeforeSelect } from './dead-connection.ts';
 import { nodeFailure, openNodeForQuery } from './node.ts';
 
-/**
- * Why clients' sockets to a node may be stale.
- *
- * - `dead`: the monitor's connection was silently dropped, although the node is up.
- * - `address-reused`: the address belongs to a different server now.
- */
-export type StaleSocketReason = 'dead' | 'address-reused';
-
 /** The result of one poll. */
 export interface PollResult {
   readonly role: NodeRole | Unreachable;
@@ -33,7 +25,8 @@ export class NodeMonitor {
   readonly #endpoint: () => RetriedEndpoint;
   readonly #idleMs: number;
   readonly #report: (result: PollResult) => void;
-  readonly #onStaleSockets: (reason: StaleSocketReason) => void;
+  /** Called if the connection was silently dropped, although the node is up. */
+  readonly #onDead: () => void;
   #rate: PollRate;
   #info: NodeInfo;
   #connection: Connection | undefined;
@@ -42,14 +35,13 @@ export class NodeMonitor {
   #pollCount = 0;
   readonly #closing = new AbortController();
   #failures = 0;
-  #wasReplica = false;
   #cancel: () => void = () => {};
 
   constructor(
     endpoint: () => Endpoint,
     { rate, info, idleMs }: { rate: PollRate; info: NodeInfo; idleMs: number },
     report: (result: PollResult) => void,
-    onStaleSockets: (reason: StaleSocketReason) => void,
+    onDead: () => void,
   ) {
     const slowConnections = new SlowConnections(this.#closing.signal);
     this.#endpoint = () => ({ ...endpoint(), slowConnections, checksLastAttempt: true });
@@ -57,7 +49,7 @@ export class NodeMonitor {
     this.#info = info;
     this.#idleMs = idleMs;
     this.#report = report;
-    this.#onStaleSockets = onStaleSockets;
+    this.#onDead = onDead;
     void this.#poll();
   }
 
@@ -121,9 +113,10 @@ export class NodeMonitor {
       const { role, isDead } = await checkRoleOrDeadSocket(connection, endpoint, this.#closing.signal);
       if (isDead) {
         this.#drop();
-        this.#onStaleSockets('dead');
+        this.#onDead();
       }
-      if (endpoint.isStandalone) this.#detectAddressReuse(role);
+      // A load balancer may route the address to the new master after a demotion. Only a new connection reaches that node.
+      if (endpoint.isStandalone && role.kind === 'replica') this.#drop();
       const text = await info;
       // A promotion between the two queries would give the new master the history of a replica.
       const isOutdated = text?.includes('role:') && parseRole(text)?.kind !== role.kind;
@@ -140,24 +133,13 @@ export class NodeMonitor {
 
   #open(endpoint: Endpoint): Promise<Connection> {
     const { signal } = this.#closing;
-    const onDead = (): void => this.#onStaleSockets('dead');
-    return openNodeForQuery(withCheckBeforeSelect(endpoint, signal, onDead), signal);
+    return openNodeForQuery(withCheckBeforeSelect(endpoint, signal, this.#onDead), signal);
   }
 
   async #queryInfo(connection: Connection, { fallbacks }: Endpoint): Promise<string | undefined> {
     if (this.#info === 'none') return undefined;
     const replies = await fallbacks.run(connection, nodeInfoQueries[this.#info]).catch(() => []);
     return replies.flatMap((reply) => (typeof reply === 'string' ? [reply] : [])).join('\r\n');
-  }
-
-  /**
-   * Without Sentinel, a load balancer may route the address to the new master after a demotion. Only a new connection
-   * reaches that node.
-   */
-  #detectAddressReuse({ kind }: NodeRole): void {
-    if (kind === 'replica') this.#drop();
-    else if (this.#wasReplica) this.#onStaleSockets('address-reused');
-    this.#wasReplica = kind === 'replica';
   }
 
   #drop(): void {

@@ -3,7 +3,7 @@ import type { PollTarget } from '../topology/polling/poll-targets.ts';
 import type { PollRate } from '../topology/polling/poll-interval.ts';
 import type { NodeInfo } from '../topology/replies/queries.ts';
 import type { Endpoint } from '../wire/dial.ts';
-import { NodeMonitor, type PollResult, type StaleSocketReason } from './node-monitor.ts';
+import { NodeMonitor, type PollResult } from './node-monitor.ts';
 
 /** Keeps one {@link NodeMonitor} running for each poll target. */
 export class NodeMonitors {
@@ -11,18 +11,18 @@ export class NodeMonitors {
   readonly #endpoint: (address: NodeAddress) => Endpoint;
   readonly #idleMs: number;
   readonly #report: (address: NodeAddress, result: PollResult) => void;
-  readonly #onStaleSockets: (address: NodeAddress, why: StaleSocketReason) => void;
+  readonly #onDead: (address: NodeAddress) => void;
 
   constructor(
     endpoint: (address: NodeAddress) => Endpoint,
     idleMs: number,
     report: (address: NodeAddress, result: PollResult) => void,
-    onStaleSockets: (address: NodeAddress, why: StaleSocketReason) => void,
+    onDead: (address: NodeAddress) => void,
   ) {
     this.#endpoint = endpoint;
     this.#idleMs = idleMs;
     this.#report = report;
-    this.#onStaleSockets = onStaleSockets;
+    this.#onDead = onDead;
   }
 
   set(list: readonly PollTarget[]): void {
@@ -41,6 +41,13 @@ export class NodeMonitors {
     if (address) this.#monitors.get(addressKey(address))?.pollNow();
   }
 
+  /** Ends a node's monitor and its poll in flight. The next {@link set} starts a new one. */
+  reset(address: NodeAddress): void {
+    const key = addressKey(address);
+    const monitor = this.#monitors.get(key);
+    if (monitor) this.#stop(key, monitor);
+  }
+
   close(): void {
     for (const [key, monitor] of this.#monitors) this.#stop(key, monitor);
   }
@@ -50,7 +57,7 @@ export class NodeMonitors {
       () => this.#endpoint(address),
       { rate, info, idleMs: this.#idleMs },
       (result) => this.#report(address, result),
-      (why) => this.#onStaleSockets(address, why),
+      () => this.#onDead(address),
     );
   }
 

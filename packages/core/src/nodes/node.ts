@@ -60,6 +60,8 @@ export interface NodeEndpoint extends RetriedEndpoint {
   readonly select?: ((open: () => Promise<Connection>) => Promise<Connection>) | undefined;
   /** The configured replica that names this node as its master, if no configured address leads to this node. */
   readonly knownOnlyFrom?: () => NodeAddress | undefined;
+  /** The endpoint for a client's new connection, if a host name may lead to another IP address by now. */
+  readonly resolve?: (signal: AbortSignal) => Promise<NodeEndpoint>;
 }
 
 /** The server process of each connection whose node has finished loading its data. */
@@ -81,7 +83,8 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
   try {
     const { fallbacks, verify } = endpoint;
     const known = instances.get(connection);
-    const handshake = verify ? [nodePingQuery, nodeInstanceQuery] : [nodePingQuery];
+    const needsInstance = verify !== undefined || endpoint.isStandalone === true;
+    const handshake = needsInstance ? [nodePingQuery, nodeInstanceQuery] : [nodePingQuery];
     const [reply, pong, info] = await fallbacks.run(connection, [nodeRoleQuery, ...(known ? [] : handshake)]);
     if (reply instanceof ReplyError) throw reply;
     const isDenied = reply === undefined || (endpoint.isStandalone === true && isInfoWithoutRole(reply));
@@ -90,8 +93,8 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
     if (role === undefined) throw notANodeError(endpoint, Array.isArray(reply) && reply[0] !== 'sentinel');
     const instance = known ?? parseInstance(typeof info === 'string' ? info : '', connection.peer, now());
     instances.set(connection, instance);
-    if (verify === undefined) return role;
-    verify({ ...role, instance });
+    if (!needsInstance) return role;
+    verify?.({ ...role, instance });
     return { ...role, instance };
   } catch (error) {
     if (isSwitchmasterError(error)) throw error;

@@ -49,7 +49,7 @@ async function probeReplica(
     const [hello = null] = await connection.requestAll([['HELLO']]).catch(() => [undefined]);
     const zone =
       hello === null || hello instanceof ReplyError ? undefined : asMap(hello).get('availability_zone');
-    return [{ ...address, zone: zone || undefined, offset: role.offset, dialed }];
+    return [{ ...dialed.address, zone: zone || undefined, offset: role.offset, dialed }];
   }
   connection.destroy();
   return [];

@@ -82,13 +82,12 @@ async function waitForSync(
   result: DialSuccess,
   signal: AbortSignal,
 ): Promise<DialSuccess | DialFailure> {
-  const endpoint = context.endpoint(result.address);
   const until = now() + syncWait.forMs;
   let { role } = result;
   while (context.fitnessOf({ ...result, role }) === 'unlinked' && context.usableMaster() && now() < until) {
     await sleep(syncWait.eachMs, signal);
     try {
-      role = await queryRole(result.connection, endpoint);
+      role = await queryRole(result.connection, result.endpoint);
     } catch (error) {
       result.connection.destroy();
       return { error: asSwitchmasterError(error, 'MASTER_UNREACHABLE') };

@@ -6,7 +6,7 @@ import { duration, invalid, kindOf, knownKeys, missing, show, unset } from '../v
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import { isSentinelSet, type ParsedSetOptions, type SentinelSet } from '../sentinels/types.ts';
 import type { ParsedServerOptions, DialOptions } from '../wire/dial.ts';
-import type { ParsedNodeSetOptions } from '../standalone/node-set.ts';
+import type { ParsedNodeSetOptions } from '../standalone/types.ts';
 import { parseLocation, parseAddressMap, expectedAddresses, type Location } from './addresses.ts';
 import { parseReplicaSelector } from './client.ts';
 import type { Deployment, ResolverOptions, SentinelSetOptions } from './types.ts';

@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net';
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { microtask, now } from '../clock.ts';
 import { unreachableAfterMsOf } from '../cross-copy.ts';
@@ -18,6 +19,7 @@ import { fitnessOf, type Fitness } from '../topology/replicas/replica-fitness.ts
 import { confirmedThrough } from '../topology/loss/confirmation.ts';
 import { safeUntil } from '../topology/holds/safe-until.ts';
 import { isForeignNode, isNewInstance } from '../topology/identity/node-identity.ts';
+import { isClientRoleRelevant } from '../topology/identity/host-names.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
 import { reportedMasters } from '../topology/state/consensus.ts';
 import { areHoldsEnabled, isMaster } from '../topology/state/selectors.ts';
@@ -30,10 +32,13 @@ import {
   type TopologySnapshot,
 } from '../topology/reporting/snapshot.ts';
 import { emptyTopology, type Change, type Observation, type Topology } from '../topology/state/topology.ts';
+import type { PollResult } from '../nodes/node-monitor.ts';
 import { NodeMonitors } from '../nodes/node-monitors.ts';
 import type { GuardSettings } from '../guard/types.ts';
 import { Readers } from '../nodes/readers.ts';
 import { masterToSkip } from '../nodes/select-read-node.ts';
+import { Takeovers, type Takeover } from '../standalone/takeovers.ts';
+import type { Contact } from '../standalone/types.ts';
 import { CommandFallbacks } from '../wire/command-fallbacks.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { usesOnlyPlainText } from '../wire/plain-text-fallback.ts';
@@ -69,6 +74,8 @@ export class MasterMonitor {
   readonly #unsubscribe: () => void;
   readonly #unregister: () => void;
   readonly #stopLagMonitor: () => void;
+  /** Only without Sentinel. */
+  readonly #takeovers: Takeovers | undefined;
   #topology: Topology;
   #snapshot: TopologySnapshot;
   /** The current hold, for resolvers that join during it. */
@@ -104,17 +111,14 @@ export class MasterMonitor {
       minorityAfterMs: unreachableAfterMsOf(source),
       usesTls: options.node.tls !== undefined,
     };
+    this.#takeovers = settings.standalone && new Takeovers();
     this.#topology = emptyTopology(settings, now());
     this.#snapshot = snapshot(name, this.#topology);
     this.#nodeMonitors = new NodeMonitors(
       (address) => this.endpoint(address),
       options.roleIntervalMs,
-      (address, { role, ...rest }) => {
-        if (role.kind === 'unreachable' && this.#isReportedMaster(address))
-          this.#subscribers.forEach((subscriber) => subscriber.onMasterUnreachable(role.error));
-        this.observe({ type: 'role', address, role, ...rest });
-      },
-      (address, why) => this.#subscribers.forEach((subscriber) => subscriber.onStaleSockets(address, why)),
+      (address, poll) => this.#recordPoll(address, poll),
+      (address) => this.#subscribers.forEach((subscriber) => subscriber.onStaleSockets(address, 'dead')),
     );
     this.#unregister = unregister;
     this.#guard = options.guard && this.#createGuard(options.guard);
@@ -124,6 +128,9 @@ export class MasterMonitor {
       observe: (observation) => this.observe(observation),
       isMasterUp: () => this.#topology.verified,
       fail: (error) => this.#fail(error),
+      isUsing: (node) => isMaster(this.#topology, node),
+      contactWith: (node) => this.#contactWith(node),
+      reroute: (node, former) => this.#reroute(node, former),
     });
   }
 
@@ -192,6 +199,11 @@ export class MasterMonitor {
       }
       this.#inbox.shift();
     }
+  }
+
+  /** Records the role on a client's new connection. */
+  recordClientRole(address: NodeAddress, role: NodeRole): void {
+    if (isClientRoleRelevant(this.#topology, address, role)) this.observe({ type: 'role', address, role });
   }
 
   /** Whether this node is the verified master and traffic is not held. */
@@ -270,6 +282,36 @@ export class MasterMonitor {
     return diagnoseRejectedWrites(this.#options.name, this.#topology);
   }
 
+  #recordPoll(address: NodeAddress, poll: PollResult): void {
+    const { role } = poll;
+    if (role.kind === 'unreachable' && this.#isReportedMaster(address))
+      this.#subscribers.forEach((subscriber) => subscriber.onMasterUnreachable(role.error));
+    const takeover = this.#takeovers?.record(address, poll);
+    // This precedes the move, which leaves the other sockets to this address alone.
+    if (takeover) this.#leaveFormerProcess(address, takeover);
+    this.observe({ type: 'role', address, ...poll });
+  }
+
+  #leaveFormerProcess(address: NodeAddress, { kind, hasNewPeer, isFormer }: Takeover): void {
+    const reason = kind === 'replaced' ? 'address-reused' : 'dead';
+    this.#subscribers.forEach((subscriber) => subscriber.onStaleSockets(address, reason, isFormer));
+    if (hasNewPeer && isMaster(this.#topology, address)) this.#moveFollowers(address);
+  }
+
+  #contactWith(node: NodeAddress): Contact | undefined {
+    const known = this.#takeovers?.lastMaster(node);
+    if (known === undefined) return undefined;
+    const sockets = (): Socket[] =>
+      this.#subscribers.socketsTo(node, (one) => one?.peer === known.instance.peer);
+    return { poll: known.poll, sockets };
+  }
+
+  #reroute(name: NodeAddress, former: NodeAddress | undefined): void {
+    this.#nodeMonitors.reset(name);
+    this.#takeovers?.forgetPoll(name);
+    if (former) this.observe({ type: 'name-moved', name, former });
+  }
+
   #isReportedMaster(address: NodeAddress): boolean {
     return reportedMasters(this.#topology.sentinels).some((one) => sameAddress(one.address, address));
   }
@@ -289,11 +331,15 @@ export class MasterMonitor {
   }
 
   #reconnect({ master, hasMoved }: Extract<Change, { type: 'reconnect' }>): void {
-    const hold = this.#hold;
-    // Some followers resolve the host name themselves, so closing our sockets is not enough.
-    if (hasMoved) this.#notifyFollowers({ type: 'move', to: master, reason: 'announcement' });
-    if (hasMoved && hold) this.#notifyFollowers(hold);
+    if (hasMoved) this.#moveFollowers(master);
     this.#destroySockets(master);
+  }
+
+  /** Some followers connect by themselves, so closing our sockets is not enough if the master has another IP address. */
+  #moveFollowers(master: NodeAddress): void {
+    const hold = this.#hold;
+    this.#notifyFollowers({ type: 'move', to: master, reason: 'announcement' });
+    if (hold) this.#notifyFollowers(hold);
   }
 
   #destroySockets(address: NodeAddress): void {

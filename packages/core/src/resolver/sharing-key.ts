@@ -2,7 +2,7 @@ import { isUint8Array } from 'node:util/types';
 import { addressKey } from '../address.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
 import type { ParsedSetOptions } from '../sentinels/types.ts';
-import type { ParsedNodeSetOptions } from '../standalone/node-set.ts';
+import type { ParsedNodeSetOptions } from '../standalone/types.ts';
 import { DynamicCredentials } from '../auth/credentials.ts';
 import type { ParsedServerOptions } from '../wire/dial.ts';
 import { Identity } from '../auth/provider-credentials.ts';

@@ -1,7 +1,8 @@
+import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
 import { publish } from '../emitter.ts';
-import type { StaleSocketReason } from '../nodes/node-monitor.ts';
+import type { SocketFilter, StaleSocketReason } from '../nodes/client-sockets.ts';
 import type { DiagnosticMessages, ResolverEvents, SwitchEvent } from '../topology/reporting/events.ts';
 import type { FollowerCall } from '../topology/state/follower.ts';
 import type { TopologySnapshot } from '../topology/reporting/snapshot.ts';
@@ -18,7 +19,8 @@ export interface Subscriber {
   /** The role check of a node that is reported as the master failed. */
   onMasterUnreachable(error: Error): void;
   /** Clients' sockets to this node may be stale. */
-  onStaleSockets(address: NodeAddress, why: StaleSocketReason): void;
+  onStaleSockets(address: NodeAddress, why: StaleSocketReason, filter?: SocketFilter): void;
+  socketsTo(address: NodeAddress, filter: SocketFilter): Socket[];
   /** An observation was processed, so waiting calls should check their condition again. */
   onUpdate(): void;
 }
@@ -44,6 +46,10 @@ export class Subscribers {
       // An earlier callback may have removed this subscriber.
       if (this.#all.has(subscriber)) callback(subscriber);
     }
+  }
+
+  socketsTo(address: NodeAddress, filter: SocketFilter): Socket[] {
+    return [...this.#all].flatMap((subscriber) => subscriber.socketsTo(address, filter));
   }
 
   /** Publishes an event once on its diagnostics channel, and emits it on every resolver. */

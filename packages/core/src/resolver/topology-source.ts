@@ -1,9 +1,11 @@
+import type { NodeAddress } from '../address.ts';
 import type { SentinelSetOptions } from '../options/types.ts';
 import { parseSetOptions } from '../options/deployment.ts';
 import type { ParsedSetOptions, SentinelSet } from '../sentinels/types.ts';
 import { SentinelLinks } from '../sentinels/sentinel-set.ts';
 import type { Endpoint } from '../wire/dial.ts';
-import { NodeSet, type ParsedNodeSetOptions } from '../standalone/node-set.ts';
+import { NodeSet } from '../standalone/node-set.ts';
+import type { NodeSetListener, ParsedNodeSetOptions } from '../standalone/types.ts';
 import { joinPool } from './credentials-pool.ts';
 import { sourceKey } from './sharing-key.ts';
 
@@ -28,10 +30,13 @@ export function createSentinelSet(options: SentinelSetOptions): SentinelSet {
  */
 export interface TopologySource extends Pick<
   SentinelLinks,
-  'unreachableAfterMs' | 'assertOpen' | 'join' | 'ask' | 'request' | 'on' | 'close'
+  'unreachableAfterMs' | 'assertOpen' | 'ask' | 'request' | 'on' | 'close'
 > {
+  join(listener: NodeSetListener): () => void;
   /** Adds source-specific settings to a node's endpoint. */
   adaptEndpoint?(endpoint: Endpoint): Endpoint;
+  /** The IP address of a node that a configured host name identifies. Any other address is returned as is. */
+  ipAddressOf?(node: NodeAddress): NodeAddress;
 }
 
 /** A reference to a source that resolvers with the same options share. */

@@ -74,7 +74,10 @@ export interface Resolver extends AsyncDisposable {
   diagnose(): SwitchmasterError | undefined;
   /** Returns the healthy replicas: those that are up and, if there is a master, connected to it. */
   replicas(): readonly Replica[];
-  /** Applies the option `mapAddress` to an announced address. */
+  /**
+   * Applies the option `mapAddress` to an announced address. Without Sentinel, a configured host name is first replaced
+   * by its node's IP address.
+   */
   mapAddress(address: NodeAddress): NodeAddress;
   /**
    * Opens a TCP or TLS socket to a node and verifies the node's role on it. The socket uses RESP2 and is authenticated

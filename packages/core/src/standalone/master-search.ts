@@ -2,7 +2,6 @@ import { isTransient, type SwitchmasterError } from '../errors.ts';
 import { peekRole } from '../nodes/node.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
-import { parseInfo } from '../wire/resp/fields.ts';
 
 /** With random balancing over three nodes, one search in 400,000 misses the master. */
 const maxConnections = 32;
@@ -37,10 +36,8 @@ export class MasterSearch {
     const runIds = new Set<string>();
     for (let count = 1; ; count++) {
       const connection = await open();
-      const role = await roleOf(connection, endpoint);
+      const { role, runId } = await identify(connection, endpoint);
       if (role === undefined || (role === 'loading' && !this.#isBalanced)) return connection;
-      const needsRunId = this.#isBalanced || count > 1 || (role !== 'master' && isWanted());
-      const runId = needsRunId ? await runIdOf(connection) : undefined;
       if (runId !== undefined && runIds.add(runId).size > 1) this.#isBalanced = true;
       const isLast = count >= (runId && !this.#isBalanced ? maxConnectionsToOneNode : maxConnections);
       if (isLast || (role !== 'master' && runId === this.#masterRunId)) this.#masterRunId = undefined;
@@ -60,18 +57,13 @@ export class MasterSearch {
 }
 
 /** After any other error, the caller's own query reports it. */
-function roleOf(
+function identify(
   connection: Connection,
   endpoint: Endpoint,
-): Promise<'master' | 'replica' | 'loading' | undefined> {
+): Promise<{ role?: 'master' | 'replica' | 'loading'; runId?: string | undefined }> {
   return peekRole(connection, endpoint).then(
-    ({ kind }) => kind,
+    ({ kind, instance }) => ({ role: kind, runId: instance?.runId }),
     (error: unknown) =>
-      !connection.isClosed && isTransient(error as SwitchmasterError) ? 'loading' : undefined,
+      !connection.isClosed && isTransient(error as SwitchmasterError) ? { role: 'loading' } : {},
   );
-}
-
-async function runIdOf(connection: Connection): Promise<string | undefined> {
-  const info = await connection.request('INFO', 'server').catch(() => undefined);
-  return typeof info === 'string' ? parseInfo(info).get('run_id') : undefined;
 }

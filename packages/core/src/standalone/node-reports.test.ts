@@ -1,48 +1,28 @@
-import { describe, expect, it } from 'vitest';
-import type { NodeAddress } from '../address.ts';
+import { expect, it } from 'vitest';
+import { formatAddress, type NodeAddress } from '../address.ts';
 import { SwitchmasterError } from '../errors.ts';
-import { selectMaster, noMasterError, type NodeReport } from './node-reports.ts';
+import { listReplicas, noMasterError, type NodeReport } from './node-reports.ts';
 
-const [a, b, c] = ['a', 'b', 'c'].map((host) => ({ host, port: 6379 })) as [
+const [a, b, ip] = ['a', 'b', '10.0.0.1'].map((host) => ({ host, port: 6379 })) as [
   NodeAddress,
   NodeAddress,
   NodeAddress,
 ];
-const master = (address: NodeAddress, offset = 0): NodeReport => ({
-  address,
-  role: { kind: 'master', offset },
+const replica = (node: NodeAddress, address = node, runId?: string): NodeReport => ({
+  ...{ node, address, runId },
+  role: { kind: 'replica', of: undefined, linkUp: true, offset: 0 },
 });
-const replica = (address: NodeAddress, of?: NodeAddress, linkUp = true): NodeReport => ({
-  address,
-  role: { kind: 'replica', of, linkUp, offset: 0 },
-});
-const unreachable = (address: NodeAddress, error = new Error('connect ECONNREFUSED')): NodeReport => ({
-  address,
+const unreachable = (node: NodeAddress, error = new Error('connect ECONNREFUSED')): NodeReport => ({
+  ...{ node, address: node },
   role: { kind: 'unreachable', error },
 });
 
-describe('selectMaster()', () => {
-  it.each<[string, NodeReport[], NodeAddress | undefined, NodeAddress | undefined]>([
-    ['picks the node with the role master', [replica(a, b), master(b)], undefined, b],
-    ['keeps the current master while it has that role', [master(a, 9), master(b)], b, b],
-    ['drops the current master once it is a replica', [replica(a, b), master(b)], a, b],
-    ['picks the highest offset among several masters', [master(a, 1), master(b, 2)], undefined, b],
-    [
-      'picks the master of the replicas if it is not configured',
-      [replica(a, c), replica(b, c)],
-      undefined,
-      c,
-    ],
-    [
-      'ignores the master of a disconnected replica',
-      [replica(a, c, false), unreachable(b)],
-      undefined,
-      undefined,
-    ],
-    ['finds none if no node replies', [unreachable(a)], undefined, undefined],
-  ])('%s', (_, reports, current, expected) => {
-    expect(selectMaster(reports, current)).toEqual(expected);
-  });
+it.each<[string, NodeReport[], string[]]>([
+  ['a host name', [replica(a, ip)], ['10.0.0.1:6379']],
+  ['two names of one replica', [replica(a, ip, '1'), replica(b, ip, '1')], ['10.0.0.1:6379']],
+  ['two replicas behind one ingress', [replica(a, ip, '1'), replica(b, ip, '2')], ['a:6379', 'b:6379']],
+])('listReplicas(): %s', (_, reports, expected) => {
+  expect(listReplicas(reports).map(formatAddress)).toEqual(expected);
 });
 
 it.each<[string, NodeReport[], string]>([

@@ -1,48 +1,53 @@
-import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
+import { addressKey, formatAddress, sameAddress, type NodeAddress } from '../address.ts';
 import { asSwitchmasterError, SwitchmasterError, toSentence } from '../errors.ts';
 import type { Replica } from '../topology/replies/sentinel-messages.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
 import type { Unreachable } from '../topology/state/topology.ts';
 
-/** The role that a node reported, or the error of the query. */
-export interface NodeReport {
+/** A node, and one address at which it is reached. */
+export interface Route {
+  /** What identifies the node: its configured address, or the one that a replica has named. */
+  readonly node: NodeAddress;
+  /** An IP address to which a configured host name has resolved. Otherwise the same as `node`. */
   readonly address: NodeAddress;
+}
+
+/** The role that a node reported, or the error of the query. */
+export interface NodeReport extends Route {
   readonly role: NodeRole | Unreachable;
+  readonly runId?: string | undefined;
+  /** A replica's, if its master may have to be followed. */
+  readonly replicationIds?: readonly string[] | undefined;
+}
+
+export function routeKey({ node, address }: Route): string {
+  return `${addressKey(node)} ${addressKey(address)}`;
+}
+
+export function sameRoute(a: Route, b: Route): boolean {
+  return sameAddress(a.node, b.node) && sameAddress(a.address, b.address);
+}
+
+/** Without a run ID, nothing is known. */
+export function hasSameRunId(a: Pick<NodeReport, 'runId'>, b: Pick<NodeReport, 'runId'>): boolean {
+  return a.runId !== undefined && a.runId === b.runId;
 }
 
 /**
- * Selects the master. The current one is kept while it reports the role `master`. Otherwise the master with the
- * highest offset wins. If no node is a master, the result is the node that a replica replicates from.
+ * Replicas are listed by IP address, so that each reader's own server is monitored even if its name rotates over several.
+ * Only host names that share an address, as behind a TLS ingress, are listed themselves.
  */
-export function selectMaster(
-  reports: readonly NodeReport[],
-  current: NodeAddress | undefined,
-): NodeAddress | undefined {
-  const masters = reports.flatMap(({ address, role }) =>
-    role.kind === 'master' ? [{ address, offset: role.offset }] : [],
+export function listReplicas(reports: readonly NodeReport[], master?: Route): Replica[] {
+  const isShared = (report: NodeReport): boolean =>
+    reports.some((one) => sameAddress(one.address, report.address) && isOtherServer(one, report));
+  const byAddress = new Map(
+    reports.flatMap((report) => {
+      if (master && sameRoute(report, master)) return [];
+      const address = isShared(report) ? report.node : report.address;
+      return report.role.kind === 'replica' ? [[addressKey(address), { address, role: report.role }]] : [];
+    }),
   );
-  const kept = masters.find(({ address }) => current && sameAddress(address, current));
-  const [highest] = masters.sort((a, b) => b.offset - a.offset);
-  const followed = reports.map(({ role }) => (role.kind === 'replica' && role.linkUp ? role.of : undefined));
-  return (kept ?? highest)?.address ?? followed.find((master) => master !== undefined);
-}
-
-/** The replica that names this address as its master, unless the address was queried itself. */
-export function knownOnlyFrom(reports: readonly NodeReport[], master: NodeAddress): NodeAddress | undefined {
-  if (reports.some(({ address }) => sameAddress(address, master))) return undefined;
-  return reports.find(({ role }) => role.kind === 'replica' && role.of && sameAddress(role.of, master))
-    ?.address;
-}
-
-/** Whether the node at this address reported the role `master`. */
-export function claimsMaster(reports: readonly NodeReport[], master: NodeAddress): boolean {
-  return reports.some(({ address, role }) => role.kind === 'master' && sameAddress(address, master));
-}
-
-export function listReplicas(reports: readonly NodeReport[]): Replica[] {
-  const replicas = reports.flatMap(({ address, role }) =>
-    role.kind === 'replica' ? [{ address, role }] : [],
-  );
+  const replicas = [...byAddress.values()];
   const highest = Math.max(0, ...replicas.map(({ role }) => role.offset));
   return replicas.map(({ address, role: { linkUp, offset } }) => ({
     ...address,
@@ -53,6 +58,10 @@ export function listReplicas(reports: readonly NodeReport[]): Replica[] {
     // `ROLE` does not include the priority. This is the server default.
     priority: 100,
   }));
+}
+
+function isOtherServer(a: NodeReport, b: NodeReport): boolean {
+  return a.role.kind !== b.role.kind || a.runId !== b.runId;
 }
 
 const configErrorCodes: ReadonlySet<string> = new Set(['INVALID_OPTION', 'AUTH_REFUSED', 'PROTOCOL_ERROR']);

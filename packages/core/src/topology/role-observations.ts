@@ -1,6 +1,7 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import { isSilence } from '../errors.ts';
 import { learnAlias } from './identity/aliases.ts';
+import { forgetFormerMaster, leadsToMaster } from './identity/host-names.ts';
 import { hasAcknowledgedSync } from './polling/candidate-connections.ts';
 import { masterSinceAfter } from './holds/expected-replicas.ts';
 import { trackLastWrite } from './loss/last-write.ts';
@@ -145,6 +146,7 @@ function recordFormerMaster(
 ): Topology {
   const formerMaster = topology.formerMasters.find((one) => sameAddress(one.address, address));
   if (formerMaster === undefined || topology.master === undefined) return topology;
+  if (leadsToMaster(topology, role)) return forgetFormerMaster(topology, address);
   const forMs = now - formerMaster.since;
   const isUnknown = role.kind === 'unreachable' || role.detail === 'nothing';
   if (role.kind === 'master' && !isUnknown)

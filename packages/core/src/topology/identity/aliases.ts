@@ -9,6 +9,8 @@ import type { Topology } from '../state/topology.ts';
 
 /** Updates the aliases after the node at `address` has replied. */
 export function learnAlias(topology: Topology, address: NodeAddress): Topology {
+  // Without Sentinel, the master must keep the address under which it is reported and monitored.
+  if (topology.settings.standalone) return topology;
   const report = topology.roles.get(addressKey(address));
   // The host name or IP address may be reassigned to another node.
   if (report?.kind !== 'master') return removeAliases(topology, address);

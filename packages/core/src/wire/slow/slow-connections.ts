@@ -146,7 +146,8 @@ export class SlowConnections {
     for (const entry of this.#entries) {
       const { connection, attempt: earlier } = entry;
       if (connection.isClosed) destroy(entry);
-      if (connection.isClosed || entry.key !== key) continue;
+      const isSameServer = entry.key === key && earlier.endpoint.hostName === attempt.endpoint.hostName;
+      if (connection.isClosed || !isSameServer) continue;
       const action = continuing({ ...factsOf(connection, earlier), ...compareAttempts(earlier, attempt) });
       if (action === 'close') giveUp(entry, 'user');
       if (action !== 'continue') continue;

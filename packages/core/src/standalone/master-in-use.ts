@@ -1,0 +1,110 @@
+import { sameAddress, type NodeAddress } from '../address.ts';
+import type { PollResult } from '../nodes/node-monitor.ts';
+import { MasterSilence } from './master-silence.ts';
+import { hasSameRunId, sameRoute, type NodeReport, type Route } from './node-reports.ts';
+import { selectMaster, type CurrentMaster, type Selection } from './select-master.ts';
+import type { Contact, NodeSetListener, ParsedNodeSetOptions } from './types.ts';
+
+type Master = Route & Pick<NodeReport, 'runId'>;
+
+/** Gathers what {@link selectMaster} needs to know about the master in use, and applies its result. */
+export class MasterInUse {
+  readonly #options: ParsedNodeSetOptions;
+  readonly #listeners: ReadonlySet<NodeSetListener>;
+  readonly #silence = new MasterSilence();
+  #current: Master | undefined;
+  /** The master that a replica has named, until it has worked. */
+  #named: (Selection & { readonly action: 'follow' }) | undefined;
+
+  constructor(options: ParsedNodeSetOptions, listeners: ReadonlySet<NodeSetListener>) {
+    this.#options = options;
+    this.#listeners = listeners;
+  }
+
+  /** The last master that has worked. */
+  get current(): Master | undefined {
+    return this.#current;
+  }
+
+  /** The master to report to the listeners. */
+  get reported(): Master | undefined {
+    return this.#named?.master ?? this.#current;
+  }
+
+  /** The replica that has named the reported master, unless that is a configured node. */
+  get namedBy(): NodeReport | undefined {
+    return this.#named && !this.#isConfigured(this.#named.master.node) ? this.#named.replica : undefined;
+  }
+
+  /** Whether its monitor shows that the current master works. */
+  get isUp(): boolean {
+    return this.#lastPoll()?.role.kind === 'master';
+  }
+
+  /** Call this with the reports of each poll. Without `mayFollow`, a replica's master is ignored. */
+  update(reports: readonly NodeReport[], askedAt: number, mayFollow: boolean): Selection['action'] {
+    this.#adoptNamed();
+    const selection = selectMaster(reports, this.#current && this.#assess(this.#current, reports, askedAt));
+    if (selection.action === 'follow' && mayFollow) this.#named = selection;
+    else if (selection.action === 'use' || this.#current) this.#named = undefined;
+    if (selection.action === 'use') this.#use(selection.master);
+    if (selection.action === 'keep') this.#silence.reset();
+    return selection.action === 'follow' && !mayFollow ? 'wait' : selection.action;
+  }
+
+  /** Clients move to a named master as soon as it confirms its role, which can be between two polls. */
+  #adoptNamed(): void {
+    const master = this.#named?.master;
+    if (!master || this.#isCurrentNode(master.node)) return;
+    if (![...this.#listeners].some((listener) => listener.isUsing(master.node))) return;
+    this.#current = master;
+    this.#named = undefined;
+    this.#silence.reset();
+  }
+
+  #use({ node, address, runId }: NodeReport): void {
+    const former = this.#isCurrentNode(node) ? this.#current : undefined;
+    this.#current = { node, address, runId };
+    this.#silence.reset();
+    if (sameAddress(node, address)) return;
+    const replaced = former && !hasSameRunId(former, this.#current) ? former.address : undefined;
+    for (const listener of [...this.#listeners]) listener.reroute(node, replaced);
+  }
+
+  #assess(current: Master, reports: readonly NodeReport[], askedAt: number): CurrentMaster {
+    const own = reports.find((report) => sameRoute(report, current));
+    const poll = this.#lastPoll();
+    const runId = own?.role.kind === 'master' ? own.runId : current.runId;
+    this.#current = { ...current, runId };
+    const sockets = this.isUp ? [] : this.#contacts().flatMap((contact) => contact.sockets());
+    // After an event-loop stall, an older query may not have been sent in time.
+    const failingSince = Math.max(poll?.askedAt ?? askedAt, askedAt - this.#options.commandTimeoutMs);
+    return {
+      ...current,
+      runId,
+      isConfigured: this.#isConfigured(current.node),
+      monitored: poll?.role,
+      hasClients: sockets.length > 0,
+      silentMs: this.#silence.measure([poll?.role, own?.role], sockets, { askedAt, failingSince }),
+    };
+  }
+
+  /** Resolvers with different intervals have a monitor each. */
+  #lastPoll(): PollResult | undefined {
+    const polls = this.#contacts().flatMap(({ poll }) => poll ?? []);
+    return polls.toSorted((a, b) => b.askedAt - a.askedAt)[0];
+  }
+
+  #contacts(): Contact[] {
+    const current = this.#current;
+    return current ? [...this.#listeners].flatMap((one) => one.contactWith(current.node) ?? []) : [];
+  }
+
+  #isCurrentNode(node: NodeAddress): boolean {
+    return this.#current !== undefined && sameAddress(this.#current.node, node);
+  }
+
+  #isConfigured(node: NodeAddress): boolean {
+    return this.#options.addresses.some((address) => sameAddress(address, node));
+  }
+}

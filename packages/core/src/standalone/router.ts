@@ -1,0 +1,104 @@
+import { sameAddress, type NodeAddress } from '../address.ts';
+import type { NodeEndpoint } from '../nodes/node.ts';
+import type { Connection } from '../wire/connection.ts';
+import type { Endpoint } from '../wire/dial.ts';
+import type { HostNames } from './host-names.ts';
+import type { MasterInUse } from './master-in-use.ts';
+import type { NodeReport, Route } from './node-reports.ts';
+import { assertMasterOf } from './replication-ids.ts';
+import { selectAddress, type KnownServer } from './select-address.ts';
+import type { ParsedNodeSetOptions } from './types.ts';
+
+/*
+ * A node's endpoint has the IP address at which the node was found. Its monitor stays there, so that it shows the state of
+ * the server that running clients use, whatever DNS says. Only a client's new connection resolves the name again.
+ */
+
+/** The endpoint of `route`, for connections to `node`. */
+type EndpointFor = (route: Route, base: Endpoint, node: NodeAddress) => NodeEndpoint;
+
+/** Decides where the connections to a node go. */
+export class Router {
+  /** Those of the last poll. */
+  reports: readonly NodeReport[] = [];
+  readonly #options: ParsedNodeSetOptions;
+  readonly #hostNames: HostNames;
+  readonly #master: MasterInUse;
+  readonly #endpointFor: EndpointFor;
+
+  constructor(
+    options: ParsedNodeSetOptions,
+    names: HostNames,
+    master: MasterInUse,
+    endpointFor: EndpointFor,
+  ) {
+    this.#options = options;
+    this.#hostNames = names;
+    this.#master = master;
+    this.#endpointFor = endpointFor;
+  }
+
+  endpoint(base: Endpoint): NodeEndpoint {
+    const node = base.address;
+    const known = this.#knownServer(node);
+    const endpoint = this.#withReplicaCheck(this.#endpointFor({ node, address: known.address }, base, node));
+    const name = this.#nameToResolve(node, known);
+    if (name === undefined) return endpoint;
+    const resolve = async (signal: AbortSignal): Promise<NodeEndpoint> => {
+      const resolved = await this.#hostNames.resolveWithin(name, base.connectTimeoutMs, signal);
+      const address = selectAddress(resolved, this.#reportsOf(name), this.#knownServer(node));
+      return sameAddress(address, known.address)
+        ? endpoint
+        : this.#endpointFor({ node: name, address }, endpoint, node);
+    };
+    return { ...endpoint, resolve };
+  }
+
+  /** For a client that connects by itself. It checks no role, so only the addresses of the last poll count. */
+  ipAddressOf(node: NodeAddress): NodeAddress {
+    const reports = this.#reportsOf(node);
+    const addresses = reports.map(({ address }) => address);
+    return selectAddress(addresses, reports, this.#knownServer(node));
+  }
+
+  #knownServer(node: NodeAddress): KnownServer {
+    const { current, reported } = this.#master;
+    const master = [current, reported].find((one) => one && sameAddress(one.node, node));
+    if (master) return { ...master, kind: 'master' };
+    const replied = this.#reportsOf(node).find(({ role }) => role.kind !== 'unreachable');
+    return { address: replied?.address ?? this.#hostNames.addressesOf(node)[0] ?? node, kind: 'replica' };
+  }
+
+  /**
+   * An IP address stands for its host name if it is the master's, which a replica has named before DNS did, or if it is the
+   * only address of a replica.
+   */
+  #nameToResolve(node: NodeAddress, { address, kind }: KnownServer): NodeAddress | undefined {
+    if (this.#isConfigured(node)) return sameAddress(node, address) ? undefined : node;
+    const name = this.#hostNames.nameOf(address);
+    return name && (kind === 'master' || this.#hostNames.addressesOf(name).length === 1) ? name : undefined;
+  }
+
+  /** A master that only a replica has named is compared with that replica, until it has worked. */
+  #withReplicaCheck(endpoint: NodeEndpoint): NodeEndpoint {
+    const namedBy = (): NodeReport | undefined => {
+      const { reported, namedBy: replica } = this.#master;
+      return reported && sameAddress(reported.node, endpoint.address) ? replica : undefined;
+    };
+    const select = async (open: () => Promise<Connection>): Promise<Connection> => {
+      const connection = await (endpoint.select?.(open) ?? open());
+      const replica = namedBy();
+      if (replica) await assertMasterOf(replica, connection, endpoint);
+      return connection;
+    };
+    return { ...endpoint, select, knownOnlyFrom: () => namedBy()?.node };
+  }
+
+  #reportsOf(node: NodeAddress): NodeReport[] {
+    return this.reports.filter((report) => sameAddress(report.node, node));
+  }
+
+  #isConfigured(node: NodeAddress): boolean {
+    return this.#options.addresses.some((address) => sameAddress(address, node));
+  }
+}

@@ -1,0 +1,95 @@
+import { sameAddress } from '../address.ts';
+import { isSilence } from '../errors.ts';
+import { isBusy } from '../nodes/busy.ts';
+import { hasSameRunId, sameRoute, type NodeReport, type Route } from './node-reports.ts';
+
+/*
+ * Leaving a master that works loses or repeats writes. So only its own state makes it replaceable, and nothing that DNS or
+ * another node says. A failed poll is not enough either: the server may be full, or run a slow command.
+ */
+
+/** How long the master in use must be silent before it is replaced. */
+export const maxSilenceMs = 5000;
+
+/** The master in use, and what its established connections show. */
+export interface CurrentMaster extends Route {
+  readonly runId: string | undefined;
+  /** `false` if it is known only from a replica. */
+  readonly isConfigured: boolean;
+  /** The last result of its monitor, which keeps one connection open. */
+  readonly monitored: NodeReport['role'] | undefined;
+  /** Whether a client still has an open socket to it. */
+  readonly hasClients: boolean;
+  readonly silentMs: number;
+}
+
+/**
+ * - `keep`: the master in use works.
+ * - `wait`: no master is known to work, or the one in use may not be replaced yet.
+ * - `use`: this node has reported the role `master`.
+ * - `follow`: this replica has named its master, whose role is unknown.
+ */
+export type Selection =
+  | { readonly action: 'keep' | 'wait' }
+  | { readonly action: 'use'; readonly master: NodeReport }
+  | { readonly action: 'follow'; readonly master: Route; readonly replica: NodeReport };
+
+const wait: Selection = { action: 'wait' };
+
+/** Selects the master from the reports of one poll. Among several, the highest replication offset wins. */
+export function selectMaster(reports: readonly NodeReport[], current: CurrentMaster | undefined): Selection {
+  if (current === undefined) return useBest(reports) ?? followAny(reports, reports) ?? wait;
+  const own = reports.filter((report) => sameRoute(report, current));
+  switch (stateOf(current, own[0]?.role)) {
+    case 'up':
+      return { action: 'keep' };
+    case 'late':
+      return wait;
+    case 'refuses':
+      // Another address of the same process is no other master.
+      return useBest(reports.filter((report) => isOtherRouteTo(current, report))) ?? wait;
+    case 'demoted':
+      return useBest(reports) ?? followAny(own, reports) ?? wait;
+    case 'gone':
+      // If only replicas are configured, nothing else can name the next master.
+      return useBest(reports) ?? followAny(current.isConfigured ? [] : reports, reports) ?? wait;
+  }
+}
+
+function stateOf(
+  { monitored, hasClients, silentMs }: CurrentMaster,
+  polled: NodeReport['role'] | undefined,
+): 'up' | 'late' | 'refuses' | 'demoted' | 'gone' {
+  if (monitored?.kind === 'master' || polled?.kind === 'master') return 'up';
+  if (monitored?.kind === 'replica' || polled?.kind === 'replica') return 'demoted';
+  if (silentMs >= maxSilenceMs) return 'gone';
+  if (!isRefusal(polled) || !isRefusal(monitored ?? polled)) return 'late';
+  return hasClients ? 'refuses' : 'gone';
+}
+
+function isRefusal(role: NodeReport['role'] | undefined): boolean {
+  return role?.kind === 'unreachable' && !isSilence(role.error) && !isBusy(role.error);
+}
+
+function isOtherRouteTo(current: CurrentMaster, report: NodeReport): boolean {
+  return sameAddress(report.node, current.node) && hasSameRunId(report, current);
+}
+
+function useBest(reports: readonly NodeReport[]): Selection | undefined {
+  const [best] = reports
+    .flatMap((master) => (master.role.kind === 'master' ? [{ master, offset: master.role.offset }] : []))
+    .toSorted((a, b) => b.offset - a.offset);
+  return best && { action: 'use', master: best.master };
+}
+
+/** A configured node keeps its name, whatever the replica calls it. */
+function followAny(replicas: readonly NodeReport[], reports: readonly NodeReport[]): Selection | undefined {
+  for (const replica of replicas) {
+    const of = replica.role.kind === 'replica' && replica.role.linkUp ? replica.role.of : undefined;
+    if (of === undefined) continue;
+    const { node = of, address = of } =
+      reports.find((one) => sameAddress(one.node, of) || sameAddress(one.address, of)) ?? {};
+    return { action: 'follow', master: { node, address }, replica };
+  }
+  return undefined;
+}

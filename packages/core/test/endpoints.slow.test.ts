@@ -1,0 +1,28 @@
+import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
+import { eventually } from '@switchmaster/testing';
+import { beforeEach, expect, it } from 'vitest';
+import { now } from '../src/clock.ts';
+import { NamedNodes, startNode } from './named-nodes.ts';
+import { assertNoLeaks } from './support.ts';
+
+assertNoLeaks();
+beforeEach(requireLoopbacks);
+
+it.each([
+  ['another process', '2', 2],
+  ['another address of the same process', '1', 1],
+])('a silent master is left after 5 s for %s', async (_, runId, switches) => {
+  const old = await startNode(1, 0);
+  const next = await startNode(2, old.port, { runId });
+  const nodes = new NamedNodes([old], { commandTimeoutMs: 500 });
+  const socket = await nodes.connect();
+  await nodes.afterPoll();
+  const hungAt = now();
+  old.hang();
+  nodes.records = [next];
+  await eventually(() => expect(socket.destroyed).toBe(true), { timeoutMs: 30_000 });
+  // A poll that was in flight can have begun before the hang.
+  expect(now() - hungAt).toBeGreaterThan(4500);
+  expect(nodes.seen.calls.at(-1)).toMatch(/^move cache\.test/);
+  expect(nodes.seen.events.switch).toHaveLength(switches);
+});
