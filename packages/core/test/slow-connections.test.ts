@@ -41,6 +41,16 @@ describe('a slow handshake', () => {
     await eventually(() => expect(relay.open).toBe(0));
   });
 
+  it("does not use up its socket's time", async () => {
+    const limitMs = 500;
+    const { open, relay } = await start({ isStalled: true, limitMs });
+    await handshakeTimesOut(open);
+    const opening = open();
+    await setTimeout(limitMs + short);
+    relay.resume();
+    expect((await opening).outlastsTimeout).toBe(true);
+  });
+
   it('ends when its attempt is cancelled, also after the timeout', async () => {
     const { open, relay } = await start({ isStalled: true, limitMs: 600_000 });
     const attempt = new AbortController();

@@ -10,7 +10,10 @@ type RecordProbe = (path: Path, result: ProbeResult) => Path;
 /** A TLS connection that is being opened. Once TCP has connected, a timeout ends only the wait for it. */
 export class Handshake {
   readonly startedAt: number = now();
-  /** When it was first kept for another attempt. Its socket starts without that time. */
+  /**
+   * When it was first kept for another attempt. Its socket does not inherit this: a server that needs most of the limit for
+   * its handshakes replies late too, and closing the socket then would repeat them without end.
+   */
   keptSince: number | undefined;
   readonly #dialing = new AbortController();
   readonly #result: Promise<RespSocket>;

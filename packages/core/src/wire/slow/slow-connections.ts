@@ -19,7 +19,8 @@ import { maxWaitMs } from './slowness.ts';
  *
  * 1. A handshake is kept, and so is a socket that waits for its first reply. Any other socket is kept only while the server
  *    is known to be slow (`slowness.ts`).
- * 2. A connection is kept for at most 30 s after its first timeout, unless a reply arrives in time. Late ones do not count.
+ * 2. A handshake is kept for at most 30 s after its first timeout. Its socket gets its own 30 s, which a reply that arrives
+ *    in time resets. Late ones do not count.
  * 3. A monitor's socket is closed only by an attempt that checks for a dead connection, because that check also closes the
  *    clients' sockets. So it gets one more attempt where another socket would be closed.
  * 4. Each retry of a handshake probes the address (`probe.ts`). A response after a silent probe shows that the path works
