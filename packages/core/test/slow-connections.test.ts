@@ -240,10 +240,11 @@ describe('behind a load balancer', () => {
   });
 
   it('the socket of a caller that has given up serves nobody else once it is ready', async () => {
-    const { open, relay, node } = await start({ isStalled: true });
+    const { open, relay } = await start({ isStalled: true, limitMs: 600_000 });
     await expect(open(balanced, AbortSignal.timeout(short))).rejects.toThrow('cancelled');
+    await until(() => relay.open === 1);
     relay.resume();
-    await until(() => node.received.length > 0);
+    await until(() => relay.open === 0);
     await works(open, balanced);
     expect(relay.handshakes).toBe(2);
   });
