@@ -8,14 +8,18 @@ import { addressOnly, assertNoLeaks, deadAddress, loopback, startServer } from '
 
 assertNoLeaks();
 
-function probeOf(changes: Partial<Endpoint>, signal = new AbortController().signal): Promise<ProbeResult> {
+function probeOf(
+  changes: Partial<Endpoint>,
+  signal = new AbortController().signal,
+  earlierPeer?: string,
+): Promise<ProbeResult> {
   const timeouts = { connectTimeoutMs: 20_000, commandTimeoutMs: 20_000, credentialsTimeoutMs: 20_000 };
   const server = parseServerOptions('node', undefined, { tls: true });
   const base = endpointAt({ host: 'node.test', port: 1 }, 'node', server, {
     ...timeouts,
     mapAddress: addressOnly,
   });
-  return probe({ ...base, ...changes }, signal);
+  return probe({ ...base, ...changes }, signal, earlierPeer);
 }
 
 const failsWith =
@@ -37,6 +41,20 @@ it.each<[string, Partial<Endpoint>]>([
 
 it('a refused connection is a response', async () => {
   expect(await probeOf({ address: await deadAddress() })).toBe('responded');
+});
+
+it.for<[string, number[], ProbeResult]>([
+  ['the same address', [1], 'responded'],
+  ['another address', [2], 'moved'],
+  ['several other addresses', [2, 3], 'moved'],
+  ['several addresses, including the same', [2, 1], 'responded'],
+])('a refusal shows whether a name has moved: %s', async ([, records, expected], context) => {
+  requireLoopbacks(context);
+  const { port } = await deadAddress();
+  const addresses = records.map((last) => ({ address: loopback.replace(/\d+$/, String(last)), family: 4 }));
+  const lookup: LookupFunction = (_name, _options, callback) => callback(null, addresses);
+  const address = { host: 'node.test', port };
+  expect(await probeOf({ address, lookup }, undefined, `${loopback} ${port}`)).toBe(expected);
 });
 
 it('a connection that is still open at the end of the wait is no response', async () => {

@@ -26,18 +26,15 @@ export async function probe(
   earlierPeer?: string,
 ): Promise<ProbeResult> {
   const startedAt = now();
-  const response = await sendAlert(endpoint, signal);
-  if (!response) return 'silent';
+  const peers = await sendAlert(endpoint, signal);
+  if (!peers) return 'silent';
   await sleep(Math.max(minGraceMs, now() - startedAt), signal);
   if (signal.aborted) return 'inconclusive';
-  return earlierPeer && response.peer && response.peer !== earlierPeer ? 'moved' : 'responded';
+  return earlierPeer && peers.length > 0 && !peers.includes(earlierPeer) ? 'moved' : 'responded';
 }
 
-/** Resolves with `undefined` unless the other side closes or refuses the connection. */
-async function sendAlert(
-  endpoint: Endpoint,
-  signal: AbortSignal,
-): Promise<{ readonly peer?: string | undefined } | undefined> {
+/** Resolves with the peers that were tried if the other side closes or refuses the connection, and else with `undefined`. */
+async function sendAlert(endpoint: Endpoint, signal: AbortSignal): Promise<string[] | undefined> {
   try {
     const socket = await dial({ ...endpoint, skipsHandshake: true }, signal);
     const peer = peerOf(socket);
@@ -45,15 +42,24 @@ async function sendAlert(
     if (signal.aborted) socket.destroy();
     socket.resume().write(cancelAlert);
     await new Promise((resolve) => socket.once('close', resolve));
-    return signal.aborted ? undefined : { peer };
+    if (signal.aborted) return undefined;
+    return peer ? [peer] : [];
   } catch (error) {
-    return isRejectedByPeer((error as Error).cause) ? {} : undefined;
+    const errors = errorsOf((error as Error).cause);
+    return errors.some(isRejectedByPeer)
+      ? errors.flatMap(({ address, port }) => peerOf({ remoteAddress: address, remotePort: port }) ?? [])
+      : undefined;
   }
 }
 
-/** A DNS lookup can fail with the same codes. If a host name has several addresses, each has its own error. */
-function isRejectedByPeer(cause: unknown): boolean {
-  if (cause instanceof AggregateError) return cause.errors.some(isRejectedByPeer);
-  const { code, syscall } = Object(cause) as NodeJS.ErrnoException;
+type ConnectError = NodeJS.ErrnoException & { readonly address?: string; readonly port?: number };
+
+/** If a host name has several addresses, each has its own error. */
+function errorsOf(cause: unknown): ConnectError[] {
+  return cause instanceof AggregateError ? cause.errors.flatMap(errorsOf) : [Object(cause) as ConnectError];
+}
+
+/** A DNS lookup can fail with the same codes. */
+function isRejectedByPeer({ code, syscall }: ConnectError): boolean {
   return syscall === 'connect' && (code === 'ECONNREFUSED' || code === 'ECONNRESET');
 }
