@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process';
 import { getEventListeners } from 'node:events';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { eventually, startFakeSentinel, startProxy } from '@switchmaster/testing';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { createResolver, type Resolver } from '../src/index.ts';
 import {
   addressOnly,
@@ -15,6 +16,7 @@ import {
   fastResolver,
   Recorder,
   startFakes,
+  startServer,
   within,
 } from './support.ts';
 
@@ -202,6 +204,7 @@ function run(program: string, options: object): Child {
   `;
   const args = ['--input-type=module', '--eval', source];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  onTestFinished(() => void child.kill('SIGKILL'));
   const output: string[] = [];
   child.stdout.setEncoding('utf8').on('data', (text: string) => output.push(...text.trimEnd().split('\n')));
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve));
@@ -222,6 +225,37 @@ describe('a process', () => {
     );
     expect(await child.ended).toBe(0);
     expect(child.output).toEqual(['done']);
+  });
+
+  describe('whose host names fall back to a second address', () => {
+    const lookup = `(_name, _options, done) =>
+      done(null, ${JSON.stringify([loopback.replace(/\d+$/, '2'), loopback].map((address) => ({ address, family: 4 })))})`;
+    const named = ({ port }: { port: number }): string => `server.test:${port}`;
+    beforeEach(requireLoopbacks);
+
+    it("stays alive only for a client's socket", async () => {
+      await using fakes = await startFakes({ sentinels: 1 });
+      const child = run(
+        `const lookup = ${lookup};
+         const mapAddress = ({ port }) => ({ host: 'server.test', port });
+         const resolver = createResolver({ ...options, mapAddress, sentinel: { lookup }, node: { lookup } });
+         const socket = await resolver.connect();
+         setTimeout(() => console.log(socket.destroy().destroyed), 100).unref();`,
+        { name: 'mymaster', sentinels: fakes.addresses.map(named) },
+      );
+      expect(await child.ended).toBe(0);
+      expect(child.output).toEqual(['true']);
+    });
+
+    it('exits during a TLS handshake and its probe', async () => {
+      await using hung = await startServer(() => {});
+      const child = run(
+        `createResolver({ ...options, sentinel: { lookup: ${lookup}, tls: true } });
+         await new Promise((done) => setTimeout(done, 700));`,
+        { name: 'mymaster', sentinels: [named(hung)], connectTimeoutMs: 200 },
+      );
+      expect(await child.ended).toBe(0);
+    });
   });
 
   it('that waits for an unreachable master stays alive until its signal aborts', async () => {
