@@ -1,5 +1,5 @@
 import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
-import { eventually } from '@switchmaster/testing';
+import { eventually, startCluster } from '@switchmaster/testing';
 import { beforeEach, expect, it } from 'vitest';
 import { now } from '../src/clock.ts';
 import { NamedNodes, startNode } from './named-nodes.ts';
@@ -25,4 +25,24 @@ it.each([
   expect(now() - hungAt).toBeGreaterThan(4500);
   expect(nodes.seen.calls.at(-1)).toMatch(/^move cache\.test/);
   expect(nodes.seen.events.switch).toHaveLength(switches);
+});
+
+it('a handover behind a host name is measured as lossless', async () => {
+  await using cluster = await startCluster({ addressing: 'hosts', replicas: 1, sentinels: 1 });
+  const old = await cluster.master();
+  const [next = old] = await cluster.replicas();
+  await cluster.stopSentinel(0);
+  await old.command('CONFIG', 'SET', 'repl-ping-replica-period', '3600');
+  const nodes = new NamedNodes([old]);
+  await nodes.connect();
+  await old.command('SET', 'key', 'value');
+  await eventually(async () => expect(await next.command('EXISTS', 'key')).toBe(1));
+  await nodes.afterPoll();
+  await next.command('REPLICAOF', 'NO', 'ONE');
+  nodes.records = [next];
+  await old.command('REPLICAOF', next.host, next.port);
+  await eventually(() => expect(nodes.seen.events.loss).toMatchObject([{ bytes: 0, final: true }]), {
+    timeoutMs: 20_000,
+  });
+  await nodes.resolver.close();
 });

@@ -115,12 +115,12 @@ export class NodeMonitor {
         this.#drop();
         this.#onDead();
       }
-      // A load balancer may route the address to the new master after a demotion. Only a new connection reaches that node.
-      if (endpoint.isStandalone && role.kind === 'replica') this.#drop();
       const text = await info;
       // A promotion between the two queries would give the new master the history of a replica.
       const isOutdated = text?.includes('role:') && parseRole(text)?.kind !== role.kind;
       const current = isOutdated ? await this.#queryInfo(connection, endpoint) : text;
+      // A load balancer may route the address to the new master after a demotion. Only a new connection reaches that node.
+      if (endpoint.isStandalone && role.kind === 'replica') this.#drop();
       return current === undefined ? role : { ...role, ...parseReplication(current) };
     } catch (error) {
       // A promotion closes all connections, also one that is just being opened. So the first failure is retried at once.

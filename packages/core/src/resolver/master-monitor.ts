@@ -19,7 +19,7 @@ import { fitnessOf, type Fitness } from '../topology/replicas/replica-fitness.ts
 import { confirmedThrough } from '../topology/loss/confirmation.ts';
 import { safeUntil } from '../topology/holds/safe-until.ts';
 import { isForeignNode, isNewInstance } from '../topology/identity/node-identity.ts';
-import { isClientRoleRelevant } from '../topology/identity/host-names.ts';
+import { isClientRoleRelevant, withRunIdOnly } from '../topology/identity/host-names.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
 import { reportedMasters } from '../topology/state/consensus.ts';
 import { areHoldsEnabled, isMaster } from '../topology/state/selectors.ts';
@@ -203,7 +203,7 @@ export class MasterMonitor {
 
   /** Records the role on a client's new connection. */
   recordClientRole(address: NodeAddress, role: NodeRole): void {
-    if (isClientRoleRelevant(this.#topology, address, role)) this.observe({ type: 'role', address, role });
+    if (isClientRoleRelevant(this.#topology, address, role)) this.#observeRole(address, { role });
   }
 
   /** Whether this node is the verified master and traffic is not held. */
@@ -289,7 +289,12 @@ export class MasterMonitor {
     const takeover = this.#takeovers?.record(address, poll);
     // This precedes the move, which leaves the other sockets to this address alone.
     if (takeover) this.#leaveFormerProcess(address, takeover);
-    this.observe({ type: 'role', address, ...poll });
+    this.#observeRole(address, poll);
+  }
+
+  #observeRole(address: NodeAddress, result: Pick<PollResult, 'role'>): void {
+    const role = this.#topology.settings.standalone ? withRunIdOnly(result.role) : result.role;
+    this.observe({ type: 'role', address, ...result, role });
   }
 
   #leaveFormerProcess(address: NodeAddress, { kind, hasNewPeer, isFormer }: Takeover): void {

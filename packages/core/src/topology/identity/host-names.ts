@@ -27,6 +27,16 @@ export function isClientRoleRelevant(topology: Topology, address: NodeAddress, r
   return role.kind === 'master' && isMaster(topology, address) && !isDemoted(topology);
 }
 
+/**
+ * A new `instance` would count as a restart of the master, although the former process may still work. The run ID alone
+ * serves only to measure a loss.
+ */
+export function withRunIdOnly(role: NodeRole | Unreachable): NodeRole | Unreachable {
+  if (role.kind === 'unreachable') return role;
+  const { instance, ...rest } = role;
+  return { ...rest, runId: instance?.runId };
+}
+
 /** Whether a former master's address has caught up with the failover, so that this reply comes from the new master. */
 export function leadsToMaster({ settings, masterChange }: Topology, role: NodeRole | Unreachable): boolean {
   const id = role.kind === 'master' ? role.history?.id : undefined;

@@ -61,8 +61,6 @@ export function recordMasterInstance(
   now: number,
   emit: (change: Change) => void,
 ): Topology {
-  // Without Sentinel, a new process is no proof that the former one has stopped; see `standalone/takeovers.ts`.
-  if (topology.settings.standalone) return topology;
   const previous = topology.masterInstance;
   if (kind !== 'master' || instance === undefined || !isNewInstance(topology, instance)) return topology;
   if (previous) emit({ type: 'reconnect', master: address, hasMoved: previous.peer !== instance.peer });

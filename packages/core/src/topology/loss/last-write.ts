@@ -11,7 +11,7 @@ import type { LastWrite, WriteCounters } from '../replies/replication.ts';
 export function trackLastWrite(last: LastWrite | undefined, role: NodeRole): LastWrite | undefined {
   if (role.history === undefined) return last;
   const { history, changes, snapshot, writeCalls } = role;
-  const runId = role.instance?.runId;
+  const runId = role.instance?.runId ?? role.runId;
   const seen = { history, runId, changes, snapshot, writeCalls };
   const known = last?.seen.runId === runId ? last : undefined;
   return role.kind === 'master' ? trackMaster(known, seen) : trackDemoted(known, seen, role.before);

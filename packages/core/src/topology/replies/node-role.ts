@@ -19,7 +19,10 @@ export interface OnlineReplica extends NodeAddress {
   readonly offset?: number;
 }
 
-/** The role that a node reports. A replica that has caught up has the same `offset` as its master. */
+/**
+ * The role that a node reports. A replica that has caught up has the same `offset` as its master. For `runId`, see
+ * `withRunIdOnly()`.
+ */
 export type NodeRole =
   | ({
       readonly kind: 'master';
@@ -29,6 +32,7 @@ export type NodeRole =
       readonly online?: readonly OnlineReplica[];
       readonly detail?: RoleDetail;
       readonly instance?: Instance;
+      readonly runId?: string | undefined;
     } & Replication)
   | ({
       readonly kind: 'replica';
@@ -37,6 +41,7 @@ export type NodeRole =
       readonly offset: number;
       readonly detail?: RoleDetail;
       readonly instance?: Instance;
+      readonly runId?: string | undefined;
     } & Replication);
 
 /**
