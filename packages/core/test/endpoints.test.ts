@@ -60,15 +60,47 @@ describe('a host name', () => {
     expect(nodes.seen.events).toMatchObject(nothing);
   });
 
-  it.each(['leads to a replica', 'cannot be resolved'])('that %s disturbs no client', async (fault) => {
-    const [a, b, c] = await startNodes();
-    replicate(b, c);
+  it.each(['leads to its replica', 'cannot be resolved'])('that %s disturbs no client', async (fault) => {
+    const [a, b] = await startNodes();
+    replicate(b, a);
     const nodes = new NamedNodes([a]);
     await nodes.connect();
-    nodes.records = fault === 'leads to a replica' ? [b] : [];
+    nodes.records = fault === 'leads to its replica' ? [b] : [];
     const sockets = await Promise.all([1, 2, 3].map(() => nodes.connect()));
     await nodes.afterPoll();
     expect(sockets.map(({ remoteAddress }) => remoteAddress)).toEqual([a.host, a.host, a.host]);
+    expect(nodes.seen.events).toMatchObject(nothing);
+  });
+
+  it('that has moved sends no client back to the former master', async () => {
+    const [a, b] = await startNodes();
+    const nodes = new NamedNodes([a]);
+    await nodes.connect();
+    await b.refuse();
+    nodes.records = [b];
+    await nodes.afterPoll();
+    await expect(nodes.connect({ attempt: {} })).rejects.toThrow('ECONNREFUSED');
+  });
+
+  it('is followed to another master once all writers are there', async () => {
+    const [a, b] = await startNodes();
+    const nodes = new NamedNodes([a]);
+    const last = await nodes.connect();
+    nodes.records = [b];
+    const moves = await follow(nodes, { role: 'master' });
+    last.destroy();
+    await eventually(() => expect(nodes.seen.events.switch[1]).toMatchObject({ from: addressOnly(a) }));
+    expect(moves).toEqual([]);
+  });
+
+  it("is not followed while a factory's client is on the master in use", async () => {
+    const [a, b] = await startNodes();
+    const nodes = new NamedNodes([a]);
+    await using factory = createClientFactory(nodes.resolver, { create: ({ host }) => host, close() {} });
+    await factory.get(within(20_000));
+    nodes.records = [b];
+    await nodes.connect();
+    await nodes.afterPoll();
     expect(nodes.seen.events).toMatchObject(nothing);
   });
 
@@ -215,6 +247,32 @@ describe("a replica's master", () => {
     expect(nodes.seen.events.switch).toMatchObject([{ to: nodes.name }, { to: addressOnly(next) }]);
   });
 
+  it('is replaced in turn without disturbing a client that DNS has sent to its successor', async () => {
+    const [a, b, c] = await startNodes();
+    const nodes = new NamedNodes([a]);
+    await nodes.usesMaster(nodes.name);
+    replicate(a, b);
+    await nodes.usesMaster(b);
+    nodes.records = [b];
+    await nodes.afterPoll();
+    const running = await follow(nodes, { role: 'master' });
+    nodes.records = [c];
+    const ahead = await follow(nodes, { role: 'master' });
+    replicate(b, c);
+    await eventually(() => expect([running.length, ahead.length]).toEqual([1, 0]));
+  });
+
+  it('is left by a reader whose replica is promoted', async () => {
+    const [a, b] = await startNodes();
+    replicate(b, a);
+    const nodes = new NamedNodes([b]);
+    await nodes.usesMaster(a);
+    await nodes.connect({ role: 'replica' });
+    b.role = 'master';
+    await nodes.usesMaster(nodes.name);
+    expect((await nodes.connect({ role: 'replica' })).remoteAddress).toBe(b.host);
+  });
+
   it('is not followed if the master in use has only failed', async () => {
     const [a, b, c] = await startNodes();
     replicate(b, c);
@@ -256,6 +314,7 @@ describe('another process that takes over the name', () => {
     const failover = { from: addressOnly(a), to: nodes.name };
     await eventually(() => expect(nodes.seen.events.loss[0]).toMatchObject(failover));
     expect(nodes.seen.events.switch).toMatchObject([{ reason: 'discovery' }, failover]);
+    expect(nodes.seen.events.topology.flatMap(({ replicas }) => replicas)).toEqual([]);
     expect([old.destroyed, current.destroyed, moves]).toEqual([true, false, []]);
     expect(await factory.get(within(20_000))).toBe(b.host);
   });
@@ -282,6 +341,20 @@ describe('another process that takes over the name', () => {
     replicate(a, await deadAddress());
     expect(String(await closed)).toContain('belongs to a different server now');
     expect(current.destroyed).toBe(false);
+    // A factory's client has no socket of ours.
+    expect(nodes.seen.calls).toContain(`move cache.test:${balancer.port} announcement`);
+  });
+
+  it('is not called lossless without offsets', async () => {
+    const [a, b] = await startNodes();
+    for (const node of [a, b]) for (const command of ['role', 'info']) node.reply(command, '-NOPERM\r\n');
+    const nodes = new NamedNodes([a]);
+    await nodes.connect();
+    nodes.records = [];
+    replicate(a, b);
+    await until(() => nodes.seen.events.hold.length > 0);
+    nodes.records = [b];
+    await eventually(() => expect(nodes.seen.events.switch[1]).toMatchObject({ lossless: false }));
   });
 });
 

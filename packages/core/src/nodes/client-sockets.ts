@@ -16,7 +16,9 @@ export type StaleSocketReason = 'dead' | 'address-reused';
 /** The process at the other end of a socket. */
 export type ServerProcess = Pick<Instance, 'peer' | 'runId'>;
 
-export type SocketFilter = (server: ServerProcess | undefined) => boolean;
+export type SocketUse = ServerProcess & { readonly isReader?: boolean };
+
+export type SocketFilter = (use: SocketUse | undefined) => boolean;
 
 const replaced = new WeakSet<Socket>();
 
@@ -30,7 +32,7 @@ export function isReplaced(socket: Socket | undefined): boolean {
  * drop a connection without notifying either end, and TCP takes about 15 minutes to report it.
  */
 export class ClientSockets {
-  readonly #open = new Map<Socket, ServerProcess | undefined>();
+  readonly #open = new Map<Socket, SocketUse | undefined>();
   /** One listener for all sockets, to save memory. Node.js calls it with the socket as `this`. */
   readonly #forget: (this: Socket) => void;
   /** Cancel functions of the scheduled checks, by node address. */
@@ -43,8 +45,8 @@ export class ClientSockets {
     };
   }
 
-  add(socket: Socket, server?: ServerProcess): void {
-    this.#open.set(socket, server);
+  add(socket: Socket, use?: SocketUse): void {
+    this.#open.set(socket, use);
     socket.on('close', this.#forget);
   }
 

@@ -1,4 +1,3 @@
-import type { Socket } from 'node:net';
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { microtask, now } from '../clock.ts';
 import { unreachableAfterMsOf } from '../cross-copy.ts';
@@ -37,8 +36,6 @@ import { NodeMonitors } from '../nodes/node-monitors.ts';
 import type { GuardSettings } from '../guard/types.ts';
 import { Readers } from '../nodes/readers.ts';
 import { masterToSkip } from '../nodes/select-read-node.ts';
-import { Takeovers, type Takeover } from '../standalone/takeovers.ts';
-import type { Contact } from '../standalone/types.ts';
 import { CommandFallbacks } from '../wire/command-fallbacks.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { usesOnlyPlainText } from '../wire/plain-text-fallback.ts';
@@ -48,6 +45,7 @@ import { FailoverTrace } from './failover-trace.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
 import { logDiagnosis, logEvent } from './log-event.ts';
 import { TickTimer } from './tick-timer.ts';
+import { StandaloneSockets } from './standalone-sockets.ts';
 import { Subscribers, type Subscriber } from './subscribers.ts';
 import { monitorKey } from './sharing-key.ts';
 import type { TopologySource } from './topology-source.ts';
@@ -74,8 +72,7 @@ export class MasterMonitor {
   readonly #unsubscribe: () => void;
   readonly #unregister: () => void;
   readonly #stopLagMonitor: () => void;
-  /** Only without Sentinel. */
-  readonly #takeovers: Takeovers | undefined;
+  readonly #standalone: StandaloneSockets | undefined;
   #topology: Topology;
   #snapshot: TopologySnapshot;
   /** The current hold, for resolvers that join during it. */
@@ -111,7 +108,7 @@ export class MasterMonitor {
       minorityAfterMs: unreachableAfterMsOf(source),
       usesTls: options.node.tls !== undefined,
     };
-    this.#takeovers = settings.standalone && new Takeovers();
+    this.#standalone = settings.standalone && new StandaloneSockets(this.#subscribers);
     this.#topology = emptyTopology(settings, now());
     this.#snapshot = snapshot(name, this.#topology);
     this.#nodeMonitors = new NodeMonitors(
@@ -129,7 +126,7 @@ export class MasterMonitor {
       isMasterUp: () => this.#topology.verified,
       fail: (error) => this.#fail(error),
       isUsing: (node) => isMaster(this.#topology, node),
-      contactWith: (node) => this.#contactWith(node),
+      contactWith: (node) => this.#standalone?.contactWith(node, this.#topology.readers.length > 0),
       reroute: (node, former) => this.#reroute(node, former),
     });
   }
@@ -286,9 +283,9 @@ export class MasterMonitor {
     const { role } = poll;
     if (role.kind === 'unreachable' && this.#isReportedMaster(address))
       this.#subscribers.forEach((subscriber) => subscriber.onMasterUnreachable(role.error));
-    const takeover = this.#takeovers?.record(address, poll);
-    // This precedes the move, which leaves the other sockets to this address alone.
-    if (takeover) this.#leaveFormerProcess(address, takeover);
+    // This precedes the role, which can cause a move that leaves the open sockets to this address alone.
+    const needsMove = this.#standalone?.recordPoll(address, poll);
+    if (needsMove && isMaster(this.#topology, address)) this.#moveFollowers(address);
     this.#observeRole(address, poll);
   }
 
@@ -297,23 +294,9 @@ export class MasterMonitor {
     this.observe({ type: 'role', address, ...result, role });
   }
 
-  #leaveFormerProcess(address: NodeAddress, { kind, hasNewPeer, isFormer }: Takeover): void {
-    const reason = kind === 'replaced' ? 'address-reused' : 'dead';
-    this.#subscribers.forEach((subscriber) => subscriber.onStaleSockets(address, reason, isFormer));
-    if (hasNewPeer && isMaster(this.#topology, address)) this.#moveFollowers(address);
-  }
-
-  #contactWith(node: NodeAddress): Contact | undefined {
-    const known = this.#takeovers?.lastMaster(node);
-    if (known === undefined) return undefined;
-    const sockets = (): Socket[] =>
-      this.#subscribers.socketsTo(node, (one) => one?.peer === known.instance.peer);
-    return { poll: known.poll, sockets };
-  }
-
   #reroute(name: NodeAddress, former: NodeAddress | undefined): void {
     this.#nodeMonitors.reset(name);
-    this.#takeovers?.forgetPoll(name);
+    this.#standalone?.forgetPoll(name);
     if (former) this.observe({ type: 'name-moved', name, former });
   }
 
@@ -340,7 +323,7 @@ export class MasterMonitor {
     this.#destroySockets(master);
   }
 
-  /** Some followers connect by themselves, so closing our sockets is not enough if the master has another IP address. */
+  /** Some followers connect by themselves, so closing our sockets is not enough. */
   #moveFollowers(master: NodeAddress): void {
     const hold = this.#hold;
     this.#notifyFollowers({ type: 'move', to: master, reason: 'announcement' });
@@ -392,7 +375,10 @@ export class MasterMonitor {
     if (change.type === 'reconnect') return this.#reconnect(change);
     if (change.type === 'hold' || change.type === 'release') this.#notifyFollowers(change);
     // The first discovery is not a move, since followers have no connection yet.
-    if (change.type === 'move' && change.from) this.#notifyFollowers(change);
+    if (change.type === 'move' && change.from) {
+      this.#standalone?.reassign(change.from, change.to);
+      this.#notifyFollowers(change);
+    }
     const emitted = toEvent(change, this.#options.name, this.#topology.configEpoch, at, acknowledgedThrough);
     if (emitted.type === 'switch') this.#lastSwitch = emitted.event;
     this.#trace.record(emitted);

@@ -15,6 +15,8 @@ export class MasterInUse {
   #current: Master | undefined;
   /** The master that a replica has named, until it has worked. */
   #named: (Selection & { readonly action: 'follow' }) | undefined;
+  /** The server that was last given to a client whose socket is not ours. */
+  #external: Pick<NodeReport, 'runId'> | undefined;
 
   constructor(options: ParsedNodeSetOptions, listeners: ReadonlySet<NodeSetListener>) {
     this.#options = options;
@@ -41,6 +43,10 @@ export class MasterInUse {
     return this.#lastPoll()?.role.kind === 'master';
   }
 
+  recordExternalClient(runId: string | undefined): void {
+    this.#external = { runId };
+  }
+
   /** Call this with the reports of each poll. Without `mayFollow`, a replica's master is ignored. */
   update(reports: readonly NodeReport[], askedAt: number, mayFollow: boolean): Selection['action'] {
     this.#adoptNamed();
@@ -57,26 +63,34 @@ export class MasterInUse {
     const master = this.#named?.master;
     if (!master || this.#isCurrentNode(master.node)) return;
     if (![...this.#listeners].some((listener) => listener.isUsing(master.node))) return;
-    this.#current = master;
+    this.#setCurrent(master);
     this.#named = undefined;
-    this.#silence.reset();
   }
 
   #use({ node, address, runId }: NodeReport): void {
     const former = this.#isCurrentNode(node) ? this.#current : undefined;
-    this.#current = { node, address, runId };
-    this.#silence.reset();
+    this.#setCurrent({ node, address, runId });
     if (sameAddress(node, address)) return;
-    const replaced = former && !hasSameRunId(former, this.#current) ? former.address : undefined;
+    const replaced = former && !hasSameRunId(former, { runId }) ? former.address : undefined;
     for (const listener of [...this.#listeners]) listener.reroute(node, replaced);
+  }
+
+  #setCurrent(master: Master): void {
+    this.#current = master;
+    this.#external = undefined;
+    this.#silence.reset();
   }
 
   #assess(current: Master, reports: readonly NodeReport[], askedAt: number): CurrentMaster {
     const own = reports.find((report) => sameRoute(report, current));
     const poll = this.#lastPoll();
-    const runId = own?.role.kind === 'master' ? own.runId : current.runId;
+    const master = [poll?.role, own?.role].find((role) => role?.kind === 'master');
+    const runId = master ? master.instance?.runId : current.runId;
     this.#current = { ...current, runId };
-    const sockets = this.isUp ? [] : this.#contacts().flatMap((contact) => contact.sockets());
+    const contacts = this.#contacts();
+    const sockets = this.isUp ? [] : contacts.flatMap((contact) => contact.sockets());
+    const writers = new Set(contacts.flatMap((contact) => contact.writers()));
+    if (this.#external) writers.add(this.#external.runId);
     // After an event-loop stall, an older query may not have been sent in time.
     const failingSince = Math.max(poll?.askedAt ?? askedAt, askedAt - this.#options.commandTimeoutMs);
     return {
@@ -85,6 +99,8 @@ export class MasterInUse {
       isConfigured: this.#isConfigured(current.node),
       monitored: poll?.role,
       hasClients: sockets.length > 0,
+      writers,
+      hasReaders: contacts.some(({ hasReaders }) => hasReaders),
       silentMs: this.#silence.measure([poll?.role, own?.role], sockets, { askedAt, failingSince }),
     };
   }

@@ -169,7 +169,10 @@ export class NodeSet {
     const report = {
       master: master.node,
       configEpoch: this.#epoch,
-      replicas: listReplicas(reports, master),
+      replicas: listReplicas(
+        reports.filter((one) => this.#router.isListed(one)),
+        master,
+      ),
       leading: false,
       failover: undefined,
       undemoted: [],

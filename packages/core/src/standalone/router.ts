@@ -54,11 +54,24 @@ export class Router {
     return { ...endpoint, resolve };
   }
 
-  /** For a client that connects by itself. It checks no role, so only the addresses of the last poll count. */
+  /** For a client that connects by itself. It checks no role, so only the results of the last poll count. */
   ipAddressOf(node: NodeAddress): NodeAddress {
-    const reports = this.#reportsOf(node);
-    const addresses = reports.map(({ address }) => address);
-    return selectAddress(addresses, reports, this.#knownServer(node));
+    const known = this.#knownServer(node);
+    const reports = this.#reportsOf(node).filter(({ role }) => role.kind !== 'replica');
+    const address = selectAddress(
+      reports.map((one) => one.address),
+      reports,
+      known,
+    );
+    const { runId } = reports.find((one) => sameAddress(one.address, address)) ?? known;
+    if (known.kind === 'master') this.#master.recordExternalClient(runId);
+    return address;
+  }
+
+  /** Whether a configured address leads there now. The master in use is polled without that too. */
+  isListed({ node, address }: Route): boolean {
+    const addresses = [node, ...this.#hostNames.addressesOf(node)];
+    return this.#isConfigured(node) && addresses.some((one) => sameAddress(one, address));
   }
 
   #knownServer(node: NodeAddress): KnownServer {

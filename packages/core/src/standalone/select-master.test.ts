@@ -49,6 +49,7 @@ it.each<[string, NodeReport[], string]>([
 
 describe('the master in use', () => {
   const other = says(b, master(9));
+  const moved = says(a2, master(), '2');
   const long = { monitored: silent, silentMs: maxSilenceMs };
   const crashed = { monitored: refused, hasClients: false };
 
@@ -60,6 +61,24 @@ describe('the master in use', () => {
     ['is kept if it refuses only new connections', { hasClients: false }, [says(a, refused), other], 'keep'],
     ['is kept if only its monitor has failed', long, [says(a, master()), other], 'keep'],
     ['is kept if its address has caught up', { monitored: replicaOf('c') }, [says(a, master())], 'keep'],
+
+    ['is left if all writers are elsewhere', { writers: new Set(['2']) }, [moved, other], 'use a 10.0.1.1'],
+    [
+      'is kept while its name leads there too',
+      { writers: new Set(['2']) },
+      [says(a, master(), '1'), moved],
+      'keep',
+    ],
+    ['is kept if one writer is left', { writers: new Set(['1', '2']) }, [moved], 'keep'],
+    ['is kept if one writer may be left', { writers: new Set([undefined, '2']) }, [moved], 'keep'],
+    ['is kept without clients', { isConfigured: false }, [moved], 'keep'],
+    ['is kept for readers', { hasReaders: true }, [moved], 'keep'],
+    [
+      'is left by readers if only a replica has named it',
+      { hasReaders: true, isConfigured: false },
+      [moved],
+      'use a 10.0.1.1',
+    ],
 
     [
       'is awaited while it is late',
@@ -121,7 +140,15 @@ describe('the master in use', () => {
     ],
     ['is kept while it works, if a replica has named it', { isConfigured: false }, [other], 'keep'],
   ])('%s', (_, changes, reports, expected) => {
-    const healthy = { runId: '1', isConfigured: true, monitored: master(), hasClients: true, silentMs: 0 };
+    const healthy = {
+      runId: '1',
+      isConfigured: true,
+      monitored: master(),
+      hasClients: true,
+      silentMs: 0,
+      writers: new Set<string>(),
+      hasReaders: false,
+    };
     expect(select(reports, { ...a, ...healthy, ...changes })).toBe(expected);
   });
 });

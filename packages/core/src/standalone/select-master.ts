@@ -21,6 +21,9 @@ export interface CurrentMaster extends Route {
   /** Whether a client still has an open socket to it. */
   readonly hasClients: boolean;
   readonly silentMs: number;
+  /** The run IDs of the servers that its writers are connected to. DNS can have sent them to another one. */
+  readonly writers: ReadonlySet<string | undefined>;
+  readonly hasReaders: boolean;
 }
 
 /**
@@ -34,6 +37,7 @@ export type Selection =
   | { readonly action: 'use'; readonly master: NodeReport }
   | { readonly action: 'follow'; readonly master: Route; readonly replica: NodeReport };
 
+const keep: Selection = { action: 'keep' };
 const wait: Selection = { action: 'wait' };
 
 /** Selects the master from the reports of one poll. Among several, the highest replication offset wins. */
@@ -42,7 +46,8 @@ export function selectMaster(reports: readonly NodeReport[], current: CurrentMas
   const own = reports.filter((report) => sameRoute(report, current));
   switch (stateOf(current, own[0]?.role)) {
     case 'up':
-      return { action: 'keep' };
+      if (own.length > 0) return keep;
+      return useBest(reports.filter((report) => isUsedInstead(current, report))) ?? keep;
     case 'late':
       return wait;
     case 'refuses':
@@ -69,6 +74,17 @@ function stateOf(
 
 function isRefusal(role: NodeReport['role'] | undefined): boolean {
   return role?.kind === 'unreachable' && !isSilence(role.error) && !isBusy(role.error);
+}
+
+/**
+ * A master that neither DNS nor a writer leads to is not in use. It is left for the server that the writers have reached by
+ * themselves. If there are only readers, a master that their replica has named is left for a configured one.
+ */
+function isUsedInstead(current: CurrentMaster, report: NodeReport): boolean {
+  const { runId, writers, hasReaders, isConfigured } = current;
+  if (runId === undefined || report.runId === undefined || report.runId === runId) return false;
+  if (writers.has(runId) || writers.has(undefined)) return false;
+  return writers.size > 0 ? writers.has(report.runId) : hasReaders && !isConfigured;
 }
 
 function isOtherRouteTo(current: CurrentMaster, report: NodeReport): boolean {

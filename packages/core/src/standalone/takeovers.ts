@@ -14,7 +14,8 @@ type Fault = 'outage' | 'demotion';
 export interface Takeover {
   /** `replaced`: by another process. `moved`: the same process has another IP address. */
   readonly kind: 'replaced' | 'moved';
-  readonly hasNewPeer: boolean;
+  /** Whether a client that connects by itself may still have a connection to the former process or address. */
+  readonly needsMove: boolean;
   /** Whether a socket leads to the former process or, if that has only moved, to its former address. */
   readonly isFormer: SocketFilter;
 }
@@ -60,17 +61,16 @@ export class Takeovers {
   }
 }
 
-export function takeoverOf(former: ServerProcess, next: ServerProcess, fault: Fault): Takeover | undefined {
+function takeoverOf(former: ServerProcess, next: ServerProcess, fault: Fault): Takeover | undefined {
   const hasNewPeer = former.peer !== next.peer;
+  const needsMove = hasNewPeer || fault === 'demotion';
   const hasFormerPeer: SocketFilter = (one) => one?.peer === former.peer;
   // Without run IDs, a demoted node that is a master again cannot be told from its successor.
   if (former.runId === undefined || next.runId === undefined)
-    return hasNewPeer || fault === 'demotion'
-      ? { kind: 'replaced', hasNewPeer, isFormer: hasFormerPeer }
-      : undefined;
+    return needsMove ? { kind: 'replaced', needsMove, isFormer: hasFormerPeer } : undefined;
   if (former.runId === next.runId)
-    return hasNewPeer ? { kind: 'moved', hasNewPeer, isFormer: hasFormerPeer } : undefined;
+    return hasNewPeer ? { kind: 'moved', needsMove, isFormer: hasFormerPeer } : undefined;
   const isFormer: SocketFilter = (one) =>
     one?.runId === undefined ? hasFormerPeer(one) : one.runId === former.runId;
-  return { kind: 'replaced', hasNewPeer, isFormer };
+  return { kind: 'replaced', needsMove, isFormer };
 }

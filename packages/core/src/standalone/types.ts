@@ -18,6 +18,9 @@ export interface Contact {
   readonly poll: PollResult | undefined;
   /** The clients' sockets that have the same peer as that monitor. */
   sockets(): Socket[];
+  /** The run ID behind each writer's socket. */
+  writers(): (string | undefined)[];
+  readonly hasReaders: boolean;
 }
 
 /** Without Sentinel, the source also needs to know how the master in use is doing. */

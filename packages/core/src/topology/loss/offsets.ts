@@ -54,7 +54,9 @@ export function recordOffset(
 export function replicatedThrough(topology: Topology, to: NodeAddress): number | undefined {
   if (hasAllWritesOfDemotedMaster(topology, to)) return Infinity;
   const roles = [topology.master, to].map((address) => address && topology.roles.get(addressKey(address)));
-  if (roles.some((role) => role && role.kind !== 'unreachable' && role.detail)) return undefined;
+  // Without Sentinel, a hold can only follow the promotion, so its time proves nothing either.
+  if (roles.some((role) => role && role.kind !== 'unreachable' && role.detail))
+    return topology.settings.standalone ? -Infinity : undefined;
   const reached = offsetReached(topology, to) ?? -Infinity;
   return Math.max(
     ...topology.offsets.samples.filter(({ offset }) => offset <= reached).map((one) => one.askedAt),
