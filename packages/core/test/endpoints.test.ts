@@ -104,6 +104,22 @@ describe('a host name', () => {
     expect(nodes.seen.events).toMatchObject(nothing);
   });
 
+  it.each([
+    ['master', 1],
+    ['replica', 0],
+  ] as const)(
+    "is resolved for a factory's new client, which uses only a master: %s",
+    async (role, expected) => {
+      const servers = await startNodes();
+      servers[1].role = role;
+      const nodes = new NamedNodes([servers[0]], { refreshIntervalMs: 600_000 });
+      await nodes.usesMaster(nodes.name);
+      nodes.records = [servers[1]];
+      await using factory = createClientFactory(nodes.resolver, { create: ({ host }) => host, close() {} });
+      expect(await factory.get(within(20_000))).toBe(servers[expected].host);
+    },
+  );
+
   it('is not awaited for longer than the connect timeout', async () => {
     const [a] = await startNodes();
     let lookups = 0;

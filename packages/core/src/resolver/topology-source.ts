@@ -37,6 +37,8 @@ export interface TopologySource extends Pick<
   adaptEndpoint?(endpoint: Endpoint): Endpoint;
   /** The IP address of a node that a configured host name identifies. Any other address is returned as is. */
   ipAddressOf?(node: NodeAddress): NodeAddress;
+  /** Like {@link ipAddressOf} for the master, with a new lookup. */
+  resolveMaster?(node: NodeAddress): Promise<NodeAddress>;
 }
 
 /** A reference to a source that resolvers with the same options share. */

@@ -15,7 +15,7 @@ export class MasterInUse {
   #current: Master | undefined;
   /** The master that a replica has named, until it has worked. */
   #named: (Selection & { readonly action: 'follow' }) | undefined;
-  /** The server that was last given to a client whose socket is not ours. */
+  /** The server of the last client that a factory has created. Its socket is not ours. */
   #external: Pick<NodeReport, 'runId'> | undefined;
 
   constructor(options: ParsedNodeSetOptions, listeners: ReadonlySet<NodeSetListener>) {

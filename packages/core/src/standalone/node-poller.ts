@@ -11,14 +11,19 @@ import { closesOnRole, isDisconnect, PingOnlyFallbacks } from './ping-only.ts';
 import { queryReplicationIds } from './replication-ids.ts';
 import type { ParsedNodeSetOptions } from './types.ts';
 
-/** What a poll depends on. It is read while the poll runs. */
-export interface PollContext {
-  /** The master in use, unless its monitor shows that it works. It is polled even if no configured address leads to it. */
-  readonly doubtful: Route | undefined;
+interface QueryContext {
   /** Whether a replica's master may have to be followed. */
   needsMaster(): boolean;
   /** Whether to search for a master behind this route, if it leads to a replica. */
   wantsMasterAt(route: Route): boolean;
+}
+
+const forMaster: QueryContext = { needsMaster: () => false, wantsMasterAt: () => true };
+
+/** What a poll depends on. It is read while the poll runs. */
+export interface PollContext extends QueryContext {
+  /** The master in use, unless its monitor shows that it works. It is polled even if no configured address leads to it. */
+  readonly doubtful: Route | undefined;
   onMasterFound(): void;
 }
 
@@ -52,7 +57,7 @@ export class NodePoller {
     const query = async (route: Route): Promise<void> => {
       if (queried.has(routeKey(route))) return;
       queried.add(routeKey(route));
-      const report = await this.#query(route, context);
+      const report = await this.query(route, context);
       reports.push(report);
       if (report.role.kind !== 'master') return;
       context.onMasterFound();
@@ -93,16 +98,7 @@ export class NodePoller {
     return { ...endpoint, select: (open) => search.run(endpoint, open, isWanted) };
   }
 
-  #nameOf({ node, address }: Route): NodeAddress | undefined {
-    return sameAddress(node, address) ? this.#hostNames.nameOf(address) : node;
-  }
-
-  /** A TLS ingress can route each name to another server. */
-  #keyOf(route: Route): string {
-    return routeKey({ ...route, node: this.#nameOf(route) ?? route.node });
-  }
-
-  async #query({ node, address }: Route, context: PollContext): Promise<NodeReport> {
+  async query({ node, address }: Route, context: QueryContext = forMaster): Promise<NodeReport> {
     const route = { node, address };
     const base = endpointAt(address, 'node', this.#options.server, this.#options);
     const endpoint = {
@@ -127,9 +123,18 @@ export class NodePoller {
         return { ...route, role: { kind: 'unreachable', error: failure } };
       }
       this.#pingOnly.add(this.#keyOf(route));
-      return await this.#query(route, context);
+      return await this.query(route, context);
     } finally {
       connection?.destroy();
     }
+  }
+
+  #nameOf({ node, address }: Route): NodeAddress | undefined {
+    return sameAddress(node, address) ? this.#hostNames.nameOf(address) : node;
+  }
+
+  /** A TLS ingress can route each name to another server. */
+  #keyOf(route: Route): string {
+    return routeKey({ ...route, node: this.#nameOf(route) ?? route.node });
   }
 }

@@ -1,5 +1,5 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
-import { after, now } from '../clock.ts';
+import { after, keepProcessAlive, now } from '../clock.ts';
 import { createCloseController } from '../waiters.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { SentinelView } from '../topology/state/consensus.ts';
@@ -46,9 +46,7 @@ export class NodeSet {
     this.#options = options;
     this.#master = new MasterInUse(options, this.#listeners);
     this.#poller = new NodePoller(options, hostNames, this.#closing.signal);
-    this.#router = new Router(options, hostNames, this.#master, (route, base, node) =>
-      this.#poller.endpointFor(route, base, () => !this.#hasMaster || this.#isReported(node)),
-    );
+    this.#router = new Router(options, hostNames, this.#master, this.#poller);
     this.#backoff = backoff(options.backoff);
     void this.#refresh();
   }
@@ -84,11 +82,15 @@ export class NodeSet {
   }
 
   adaptEndpoint(base: Endpoint): NodeEndpoint {
-    return this.#router.endpoint(base);
+    return this.#router.endpoint(base, () => !this.#hasMaster || this.#isReported(base.address));
   }
 
   ipAddressOf(node: NodeAddress): NodeAddress {
     return this.#router.ipAddressOf(node);
+  }
+
+  resolveMaster(node: NodeAddress): Promise<NodeAddress> {
+    return this.#router.resolveMaster(node, this.#closing.signal).finally(keepProcessAlive());
   }
 
   #isReported(node: NodeAddress): boolean {

@@ -4,6 +4,7 @@ import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import type { HostNames } from './host-names.ts';
 import type { MasterInUse } from './master-in-use.ts';
+import type { NodePoller } from './node-poller.ts';
 import type { NodeReport, Route } from './node-reports.ts';
 import { assertMasterOf } from './replication-ids.ts';
 import { selectAddress, type KnownServer } from './select-address.ts';
@@ -14,9 +15,6 @@ import type { ParsedNodeSetOptions } from './types.ts';
  * the server that running clients use, whatever DNS says. Only a client's new connection resolves the name again.
  */
 
-/** The endpoint of `route`, for connections to `node`. */
-type EndpointFor = (route: Route, base: Endpoint, node: NodeAddress) => NodeEndpoint;
-
 /** Decides where the connections to a node go. */
 export class Router {
   /** Those of the last poll. */
@@ -24,54 +22,60 @@ export class Router {
   readonly #options: ParsedNodeSetOptions;
   readonly #hostNames: HostNames;
   readonly #master: MasterInUse;
-  readonly #endpointFor: EndpointFor;
+  readonly #poller: NodePoller;
 
-  constructor(
-    options: ParsedNodeSetOptions,
-    names: HostNames,
-    master: MasterInUse,
-    endpointFor: EndpointFor,
-  ) {
+  constructor(options: ParsedNodeSetOptions, names: HostNames, master: MasterInUse, poller: NodePoller) {
     this.#options = options;
     this.#hostNames = names;
     this.#master = master;
-    this.#endpointFor = endpointFor;
+    this.#poller = poller;
   }
 
-  endpoint(base: Endpoint): NodeEndpoint {
+  /** See {@link NodePoller.endpointFor} for `isWanted`. */
+  endpoint(base: Endpoint, isWanted: () => boolean): NodeEndpoint {
     const node = base.address;
     const known = this.#knownServer(node);
-    const endpoint = this.#withReplicaCheck(this.#endpointFor({ node, address: known.address }, base, node));
+    const endpoint = this.#withReplicaCheck(
+      this.#poller.endpointFor({ node, address: known.address }, base, isWanted),
+    );
     const name = this.#nameToResolve(node, known);
     if (name === undefined) return endpoint;
     const resolve = async (signal: AbortSignal): Promise<NodeEndpoint> => {
-      const resolved = await this.#hostNames.resolveWithin(name, base.connectTimeoutMs, signal);
-      const address = selectAddress(resolved, this.#reportsOf(name), this.#knownServer(node));
+      const address = await this.#resolve(name, node, signal);
       return sameAddress(address, known.address)
         ? endpoint
-        : this.#endpointFor({ node: name, address }, endpoint, node);
+        : this.#poller.endpointFor({ node: name, address }, endpoint, isWanted);
     };
     return { ...endpoint, resolve };
   }
 
-  /** For a client that connects by itself. It checks no role, so only the results of the last poll count. */
+  /** The IP address of a host name according to the last poll. */
   ipAddressOf(node: NodeAddress): NodeAddress {
-    const known = this.#knownServer(node);
     const reports = this.#reportsOf(node).filter(({ role }) => role.kind !== 'replica');
-    const address = selectAddress(
-      reports.map((one) => one.address),
-      reports,
-      known,
-    );
-    const { runId } = reports.find((one) => sameAddress(one.address, address)) ?? known;
-    if (known.kind === 'master') this.#master.recordExternalClient(runId);
-    return address;
+    const addresses = reports.map(({ address }) => address);
+    return selectAddress(addresses, reports, this.#knownServer(node));
+  }
+
+  /** The address for a factory's new client. It checks no role, and would stay on a replica. */
+  async resolveMaster(node: NodeAddress, signal: AbortSignal): Promise<NodeAddress> {
+    const name = this.#nameToResolve(node, this.#knownServer(node));
+    const address = name && (await this.#resolve(name, node, signal));
+    const hasMoved = name && address && !sameAddress(address, this.#knownServer(node).address);
+    const report = hasMoved ? await this.#poller.query({ node: name, address }) : undefined;
+    const server = report && report.role.kind !== 'replica' ? report : this.#knownServer(node);
+    this.#master.recordExternalClient(server.runId);
+    return server.address;
   }
 
   /** Whether a configured address leads there now. The master in use is polled without that too. */
   isListed({ node, address }: Route): boolean {
     const addresses = [node, ...this.#hostNames.addressesOf(node)];
     return this.#isConfigured(node) && addresses.some((one) => sameAddress(one, address));
+  }
+
+  async #resolve(name: NodeAddress, node: NodeAddress, signal: AbortSignal): Promise<NodeAddress> {
+    const resolved = await this.#hostNames.resolveWithin(name, this.#options.connectTimeoutMs, signal);
+    return selectAddress(resolved, this.#reportsOf(name), this.#knownServer(node));
   }
 
   #knownServer(node: NodeAddress): KnownServer {
