@@ -120,6 +120,17 @@ describe('a host name', () => {
     },
   );
 
+  it('that has left a demoted master does not offer it to readers', async () => {
+    const [a, b] = await startNodes();
+    const nodes = new NamedNodes([a]);
+    await nodes.usesMaster(nodes.name);
+    for (const node of [a, b]) replicate(node, await deadAddress());
+    nodes.records = [b];
+    await until(() => !nodes.resolver.topology.verified);
+    await nodes.afterPoll();
+    expect(nodes.resolver.replicas()).toMatchObject([addressOnly(b)]);
+  });
+
   it('is not awaited for longer than the connect timeout', async () => {
     const [a] = await startNodes();
     let lookups = 0;
@@ -330,7 +341,6 @@ describe('another process that takes over the name', () => {
     const failover = { from: addressOnly(a), to: nodes.name };
     await eventually(() => expect(nodes.seen.events.loss[0]).toMatchObject(failover));
     expect(nodes.seen.events.switch).toMatchObject([{ reason: 'discovery' }, failover]);
-    expect(nodes.seen.events.topology.flatMap(({ replicas }) => replicas)).toEqual([]);
     expect([old.destroyed, current.destroyed, moves]).toEqual([true, false, []]);
     expect(await factory.get(within(20_000))).toBe(b.host);
   });

@@ -34,6 +34,14 @@ describe('a slow handshake', () => {
     expect(relay.handshakes).toBe(1);
   });
 
+  it('does not serve another host name, which an ingress may route elsewhere', async () => {
+    const { open, relay } = await start({ isStalled: true });
+    await handshakeTimesOut(open, { hostName: 'other.test' });
+    relay.resume();
+    await works(open);
+    await eventually(() => expect(relay.handshakes).toBe(2));
+  });
+
   it('is given up after the limit', async () => {
     const { open, relay } = await start({ isStalled: true, limitMs: 300 });
     for (let count = 0; count < 9; count++) await handshakeTimesOut(open);
