@@ -242,6 +242,16 @@ describe('the master in use, beside a second master', () => {
     expect([running.destroyed, nodes.seen.calls]).toEqual([false, []]);
   });
 
+  it('is known to hang although it denies every query but PING', async () => {
+    const [a] = await startNodes();
+    for (const command of ['role', 'info', 'hello']) a.reply(command, '-ERR unknown command\r\n');
+    const nodes = new NamedNodes([a], { commandTimeoutMs: 500 });
+    await nodes.usesMaster(nodes.name);
+    await nodes.afterPoll();
+    a.hang();
+    await eventually(() => expect(nodes.resolver.topology.verified).toBe(false));
+  });
+
   it('is replaced after a crash', async () => {
     const [nodes, a, b] = await start();
     await nodes.connect();

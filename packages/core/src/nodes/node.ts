@@ -89,6 +89,9 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
     if (reply instanceof ReplyError) throw reply;
     const isDenied = reply === undefined || (endpoint.isStandalone === true && isInfoWithoutRole(reply));
     const role = isDenied ? await queryRoleByHello(connection, endpoint) : parseRole(reply);
+    // Without this, the poll of a node that denies every query would send nothing, and miss a hang.
+    if (known && endpoint.isStandalone && role?.detail === 'nothing')
+      await fallbacks.run(connection, [nodePingQuery]);
     if (pong instanceof ReplyError && pong.code === 'LOADING') throw loadingError(endpoint);
     if (role === undefined) throw notANodeError(endpoint, Array.isArray(reply) && reply[0] !== 'sentinel');
     const instance = known ?? parseInstance(typeof info === 'string' ? info : '', connection.peer, now());
