@@ -60,26 +60,61 @@ describe('a host name', () => {
     expect(nodes.seen.events).toMatchObject(nothing);
   });
 
-  it.each(['leads to its replica', 'cannot be resolved'])('that %s disturbs no client', async (fault) => {
+  it.each(['leads to a replica', 'cannot be resolved'])('that %s disturbs no client', async (fault) => {
     const [a, b] = await startNodes();
-    replicate(b, a);
+    replicate(b, await deadAddress());
     const nodes = new NamedNodes([a]);
     await nodes.connect();
-    nodes.records = fault === 'leads to its replica' ? [b] : [];
+    nodes.records = fault === 'leads to a replica' ? [b] : [];
     const sockets = await Promise.all([1, 2, 3].map(() => nodes.connect()));
     await nodes.afterPoll();
     expect(sockets.map(({ remoteAddress }) => remoteAddress)).toEqual([a.host, a.host, a.host]);
     expect(nodes.seen.events).toMatchObject(nothing);
   });
 
-  it('that has moved sends no client back to the former master', async () => {
+  it.each<[string, (node: FakeNode) => unknown]>([
+    ['ECONNREFUSED', (node) => node.refuse()],
+    ['is a replica', (node) => (node.role = 'replica')],
+  ])('that has moved sends no client back to the former master: %s', async (problem, fault) => {
     const [a, b] = await startNodes();
     const nodes = new NamedNodes([a]);
     await nodes.connect();
-    await b.refuse();
     nodes.records = [b];
     await nodes.afterPoll();
-    await expect(nodes.connect({ attempt: {} })).rejects.toThrow('ECONNREFUSED');
+    await fault(b);
+    await nodes.afterPoll();
+    await expect(nodes.connect({ attempt: {} })).rejects.toThrow(problem);
+  });
+
+  it('that alternates with a dead address leads to the master', async () => {
+    const [a, b] = await startNodes();
+    await b.close();
+    let lookups = 0;
+    const lookup: LookupFunction = (_name, _options, done) => done(null, (lookups++ % 2 ? b : a).host, 4);
+    const nodes = new NamedNodes([a], { node: { lookup }, refreshIntervalMs: 600_000 });
+    await nodes.usesMaster(nodes.name);
+    expect((await nodes.connect({ attempt: {} })).remoteAddress).toBe(a.host);
+  });
+
+  it("moves a factory's client on from a demoted server that is not monitored", async () => {
+    const [a, b, c] = await startNodes();
+    const nodes = new NamedNodes([a]);
+    await nodes.connect();
+    nodes.records = [b];
+    await using factory = createClientFactory(nodes.resolver, {
+      create: ({ host }) => host,
+      close() {},
+      classifyError: () => 'refused',
+    });
+    expect(await factory.get(within(20_000))).toBe(b.host);
+    await nodes.afterPoll();
+    replicate(b, c);
+    const result = factory.run((host) =>
+      host === b.host ? Promise.reject(new Error('READONLY')) : Promise.resolve(host),
+    );
+    await nodes.afterPoll();
+    nodes.records = [c];
+    expect(await result).toBe(c.host);
   });
 
   it('is followed to another master once all writers are there', async () => {
@@ -93,15 +128,18 @@ describe('a host name', () => {
     expect(moves).toEqual([]);
   });
 
-  it("is not followed while a factory's client is on the master in use", async () => {
+  it("is followed only when no factory's client is left on the master in use", async () => {
     const [a, b] = await startNodes();
     const nodes = new NamedNodes([a]);
-    await using factory = createClientFactory(nodes.resolver, { create: ({ host }) => host, close() {} });
-    await factory.get(within(20_000));
+    await using running = createClientFactory(nodes.resolver, { create: ({ host }) => host, close() {} });
+    await using later = createClientFactory(nodes.resolver, { create: ({ host }) => host, close() {} });
+    await running.get(within(20_000));
     nodes.records = [b];
-    await nodes.connect();
+    await later.get(within(20_000));
     await nodes.afterPoll();
     expect(nodes.seen.events).toMatchObject(nothing);
+    await running.close();
+    await eventually(() => expect(nodes.seen.events.switch).toHaveLength(2));
   });
 
   it.each([

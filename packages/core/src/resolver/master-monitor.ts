@@ -126,7 +126,7 @@ export class MasterMonitor {
       isMasterUp: () => this.#topology.verified,
       fail: (error) => this.#fail(error),
       isUsing: (node) => isMaster(this.#topology, node),
-      contactWith: (node) => this.#standalone?.contactWith(node, this.#topology.readers.length > 0),
+      contactWith: (node) => this.#standalone?.contactWith(node, this.#topology.readers),
       reroute: (node, former) => this.#reroute(node, former),
     });
   }

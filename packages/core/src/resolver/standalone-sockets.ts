@@ -29,14 +29,15 @@ export class StandaloneSockets {
     this.#takeovers.forgetPoll(node);
   }
 
-  contactWith(node: NodeAddress, hasReaders: boolean): Contact | undefined {
+  contactWith(node: NodeAddress, readNodes: readonly NodeAddress[]): Contact | undefined {
     const known = this.#takeovers.lastMaster(node);
     return (
       known && {
         poll: known.poll,
         sockets: () => this.#subscribers.socketsTo(node, (use) => use?.peer === known.instance.peer),
         writers: () => this.#subscribers.socketsTo(node, (use) => !use?.isReader).map(runIdOf),
-        hasReaders,
+        readers: () =>
+          readNodes.flatMap((one) => this.#subscribers.socketsTo(one, (use) => !!use?.isReader)).map(runIdOf),
       }
     );
   }

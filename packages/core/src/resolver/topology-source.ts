@@ -5,7 +5,7 @@ import type { ParsedSetOptions, SentinelSet } from '../sentinels/types.ts';
 import { SentinelLinks } from '../sentinels/sentinel-set.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { NodeSet } from '../standalone/node-set.ts';
-import type { NodeSetListener, ParsedNodeSetOptions } from '../standalone/types.ts';
+import type { ClientRoute, NodeSetListener, ParsedNodeSetOptions } from '../standalone/types.ts';
 import { joinPool } from './credentials-pool.ts';
 import { sourceKey } from './sharing-key.ts';
 
@@ -37,8 +37,7 @@ export interface TopologySource extends Pick<
   adaptEndpoint?(endpoint: Endpoint): Endpoint;
   /** The IP address of a node that a configured host name identifies. Any other address is returned as is. */
   ipAddressOf?(node: NodeAddress): NodeAddress;
-  /** Like {@link ipAddressOf} for the master, with a new lookup. */
-  resolveMaster?(node: NodeAddress): Promise<NodeAddress>;
+  routeClient?(master: NodeAddress): ClientRoute;
 }
 
 /** A reference to a source that resolvers with the same options share. */

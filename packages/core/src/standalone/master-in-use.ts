@@ -9,14 +9,14 @@ type Master = Route & Pick<NodeReport, 'runId'>;
 
 /** Gathers what {@link selectMaster} needs to know about the master in use, and applies its result. */
 export class MasterInUse {
+  /** The server of each client that a factory has open. */
+  readonly factoryClients: Set<Pick<NodeReport, 'address' | 'runId'>> = new Set();
   readonly #options: ParsedNodeSetOptions;
   readonly #listeners: ReadonlySet<NodeSetListener>;
   readonly #silence = new MasterSilence();
   #current: Master | undefined;
   /** The master that a replica has named, until it has worked. */
   #named: (Selection & { readonly action: 'follow' }) | undefined;
-  /** The server of the last client that a factory has created. Its socket is not ours. */
-  #external: Pick<NodeReport, 'runId'> | undefined;
 
   constructor(options: ParsedNodeSetOptions, listeners: ReadonlySet<NodeSetListener>) {
     this.#options = options;
@@ -41,10 +41,6 @@ export class MasterInUse {
   /** Whether its monitor shows that the current master works. */
   get isUp(): boolean {
     return this.#lastPoll()?.role.kind === 'master';
-  }
-
-  recordExternalClient(runId: string | undefined): void {
-    this.#external = { runId };
   }
 
   /** Call this with the reports of each poll. Without `mayFollow`, a replica's master is ignored. */
@@ -77,7 +73,6 @@ export class MasterInUse {
 
   #setCurrent(master: Master): void {
     this.#current = master;
-    this.#external = undefined;
     this.#silence.reset();
   }
 
@@ -90,7 +85,8 @@ export class MasterInUse {
     const contacts = this.#contacts();
     const sockets = this.isUp ? [] : contacts.flatMap((contact) => contact.sockets());
     const writers = new Set(contacts.flatMap((contact) => contact.writers()));
-    if (this.#external) writers.add(this.#external.runId);
+    for (const client of this.factoryClients)
+      writers.add(sameAddress(client.address, current.address) ? runId : client.runId);
     // After an event-loop stall, an older query may not have been sent in time.
     const failingSince = Math.max(poll?.askedAt ?? askedAt, askedAt - this.#options.commandTimeoutMs);
     return {
@@ -100,7 +96,7 @@ export class MasterInUse {
       monitored: poll?.role,
       hasClients: sockets.length > 0,
       writers,
-      hasReaders: contacts.some(({ hasReaders }) => hasReaders),
+      readers: new Set(contacts.flatMap((contact) => contact.readers())),
       silentMs: this.#silence.measure([poll?.role, own?.role], sockets, { askedAt, failingSince }),
     };
   }

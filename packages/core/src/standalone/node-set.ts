@@ -1,5 +1,5 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
-import { after, keepProcessAlive, now } from '../clock.ts';
+import { after, now } from '../clock.ts';
 import { createCloseController } from '../waiters.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { SentinelView } from '../topology/state/consensus.ts';
@@ -13,7 +13,7 @@ import { MasterInUse } from './master-in-use.ts';
 import { NodePoller } from './node-poller.ts';
 import { listReplicas, noMasterError, sameRoute, type NodeReport, type Route } from './node-reports.ts';
 import { Router } from './router.ts';
-import type { NodeSetListener, ParsedNodeSetOptions } from './types.ts';
+import type { ClientRoute, NodeSetListener, ParsedNodeSetOptions } from './types.ts';
 
 /** The topology treats this set as a single sentinel with this key. */
 const reporter = 'nodes';
@@ -89,8 +89,8 @@ export class NodeSet {
     return this.#router.ipAddressOf(node);
   }
 
-  resolveMaster(node: NodeAddress): Promise<NodeAddress> {
-    return this.#router.resolveMaster(node, this.#closing.signal).finally(keepProcessAlive());
+  routeClient(master: NodeAddress): ClientRoute {
+    return this.#router.routeClient(master, this.#closing.signal);
   }
 
   #isReported(node: NodeAddress): boolean {
@@ -129,7 +129,7 @@ export class NodeSet {
 
   /** Returns whether a master is known to work. */
   #update(reports: readonly NodeReport[], askedAt: number): boolean {
-    this.#router.reports = reports;
+    this.#router.update(reports);
     // The address at which a replica knows its master may be unreachable from outside the load balancer.
     const isBalanced = reports.some((report) => this.#poller.coversMaster(report));
     const action = this.#master.update(reports, askedAt, !isBalanced);

@@ -1,5 +1,8 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
+import { keepProcessAlive, sleep } from '../clock.ts';
 import type { NodeEndpoint } from '../nodes/node.ts';
+import { linkSignals } from '../waiters.ts';
+import { backoff } from '../wire/backoff.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import type { HostNames } from './host-names.ts';
@@ -8,7 +11,7 @@ import type { NodePoller } from './node-poller.ts';
 import type { NodeReport, Route } from './node-reports.ts';
 import { assertMasterOf } from './replication-ids.ts';
 import { selectAddress, type KnownServer } from './select-address.ts';
-import type { ParsedNodeSetOptions } from './types.ts';
+import type { ClientRoute, ParsedNodeSetOptions } from './types.ts';
 
 /*
  * A node's endpoint has the IP address at which the node was found. Its monitor stays there, so that it shows the state of
@@ -18,7 +21,9 @@ import type { ParsedNodeSetOptions } from './types.ts';
 /** Decides where the connections to a node go. */
 export class Router {
   /** Those of the last poll. */
-  reports: readonly NodeReport[] = [];
+  #reports: readonly NodeReport[] = [];
+  /** The address of the master in use, once its name has led to another master. */
+  #retired: NodeAddress | undefined;
   readonly #options: ParsedNodeSetOptions;
   readonly #hostNames: HostNames;
   readonly #master: MasterInUse;
@@ -29,6 +34,17 @@ export class Router {
     this.#hostNames = names;
     this.#master = master;
     this.#poller = poller;
+  }
+
+  /** Call this with the reports of each poll. */
+  update(reports: readonly NodeReport[]): void {
+    this.#reports = reports;
+    const { current } = this.#master;
+    const name = current && this.#nameToResolve(current.node, this.#knownServer(current.node));
+    if (!name) return;
+    if (this.isListed({ node: name, address: current.address })) this.#retired = undefined;
+    else if (this.#reportsOf(name).some((one) => one.role.kind === 'master' && this.isListed(one)))
+      this.#retired = current.address;
   }
 
   /** See {@link NodePoller.endpointFor} for `isWanted`. */
@@ -56,15 +72,24 @@ export class Router {
     return selectAddress(addresses, reports, this.#knownServer(node));
   }
 
-  /** The address for a factory's new client. It checks no role, and would stay on a replica. */
-  async resolveMaster(node: NodeAddress, signal: AbortSignal): Promise<NodeAddress> {
-    const name = this.#nameToResolve(node, this.#knownServer(node));
-    const address = name && (await this.#resolve(name, node, signal));
-    const hasMoved = name && address && !sameAddress(address, this.#knownServer(node).address);
-    const report = hasMoved ? await this.#poller.query({ node: name, address }) : undefined;
-    const server = report && report.role.kind !== 'replica' ? report : this.#knownServer(node);
-    this.#master.recordExternalClient(server.runId);
-    return server.address;
+  /** A factory's client checks no role and may never give up, so another address is queried before the client gets it. */
+  routeClient(node: NodeAddress, closing: AbortSignal): ClientRoute {
+    const { signal, unlink, abort } = linkSignals(undefined, closing);
+    const { factoryClients } = this.#master;
+    let server = this.#knownServer(node);
+    const address = this.#findMaster(node, signal).then((found) => {
+      server = found;
+      if (!signal.aborted) factoryClients.add(server);
+      return server.address;
+    });
+    return {
+      address: address.finally(unlink).finally(keepProcessAlive()),
+      isMonitored: () => sameAddress(server.address, this.#knownServer(node).address),
+      release: () => {
+        abort(new Error('The client is closed.'));
+        factoryClients.delete(server);
+      },
+    };
   }
 
   /** Whether a configured address leads there now. The master in use is polled without that too. */
@@ -73,15 +98,39 @@ export class Router {
     return this.#isConfigured(node) && addresses.some((one) => sameAddress(one, address));
   }
 
+  async #findMaster(node: NodeAddress, signal: AbortSignal): Promise<KnownServer> {
+    for (let delay = backoff({ initialMs: 50, maxMs: 500 }); ; delay = delay.next()) {
+      const name = this.#nameToResolve(node, this.#knownServer(node));
+      const address = name && (await this.#resolve(name, node, signal));
+      const known = this.#knownServer(node);
+      if (!name || !address || signal.aborted || sameAddress(address, known.address)) return known;
+      const report = await this.#poller.query({ node: name, address });
+      if (report.role.kind === 'master') return { address, kind: 'master', runId: report.runId };
+      if (sameAddress(selectAddress([address], [report], known), known.address)) return known;
+      await sleep(delay.delayMs, signal);
+    }
+  }
+
   async #resolve(name: NodeAddress, node: NodeAddress, signal: AbortSignal): Promise<NodeAddress> {
-    const resolved = await this.#hostNames.resolveWithin(name, this.#options.connectTimeoutMs, signal);
+    const lookUp = (): Promise<readonly NodeAddress[]> =>
+      this.#hostNames.resolveWithin(name, this.#options.connectTimeoutMs, signal);
+    const first = await lookUp();
+    const known = this.#knownServer(node);
+    // Each failed connection causes a poll. If two records alternate, that poll would always get the one that works.
+    const mayAlternate = known.kind === 'master' && !first.some((one) => sameAddress(one, known.address));
+    const resolved = mayAlternate ? [...(await lookUp()), ...first] : first;
     return selectAddress(resolved, this.#reportsOf(name), this.#knownServer(node));
   }
 
   #knownServer(node: NodeAddress): KnownServer {
     const { current, reported } = this.#master;
     const master = [current, reported].find((one) => one && sameAddress(one.node, node));
-    if (master) return { ...master, kind: 'master' };
+    if (master)
+      return {
+        ...master,
+        kind: 'master',
+        isRetired: !!this.#retired && sameAddress(this.#retired, master.address),
+      };
     const replied = this.#reportsOf(node).find(({ role }) => role.kind !== 'unreachable');
     return { address: replied?.address ?? this.#hostNames.addressesOf(node)[0] ?? node, kind: 'replica' };
   }
@@ -112,7 +161,7 @@ export class Router {
   }
 
   #reportsOf(node: NodeAddress): NodeReport[] {
-    return this.reports.filter((report) => sameAddress(report.node, node));
+    return this.#reports.filter((report) => sameAddress(report.node, node));
   }
 
   #isConfigured(node: NodeAddress): boolean {

@@ -7,7 +7,6 @@ const at = (host: string): NodeAddress => ({ host, port: 6379 });
 const roles = {
   master: { kind: 'master', offset: 0 },
   replica: { kind: 'replica', of: undefined, linkUp: true, offset: 0 },
-  follower: { kind: 'replica', of: at('a'), linkUp: true, offset: 0 },
   down: { kind: 'unreachable', error: new Error('ECONNREFUSED') },
 } as const;
 const says = (host: string, role: keyof typeof roles, runId?: string): NodeReport => ({
@@ -31,8 +30,7 @@ it.each<[string, string[], NodeReport[], string]>([
   ],
   ['a new record', ['b'], [says('a', 'master', '1')], 'b'],
   ['the master among new records', ['b', 'c', 'd'], [says('b', 'replica'), says('d', 'master')], 'd'],
-  ['the known master if the record leads to its replica', ['b'], [says('b', 'follower')], 'a'],
-  ["not if it leads to another master's replica", ['b'], [says('b', 'replica')], 'b'],
+  ['the known master if the record leads to a replica', ['b'], [says('b', 'replica')], 'a'],
   ['not if it leads to a server that is down', ['b'], [says('b', 'down')], 'b'],
   ['the known master without a record', [], [], 'a'],
 ])('%s', (_, resolved, reports, expected) => {

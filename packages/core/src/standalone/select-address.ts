@@ -6,12 +6,14 @@ export interface KnownServer {
   readonly address: NodeAddress;
   readonly kind: 'master' | 'replica';
   readonly runId?: string | undefined;
+  /** Whether its name has led to another master since it last led there. */
+  readonly isRetired?: boolean;
 }
 
 /**
  * Selects one of the IP addresses to which a host name has just resolved. `reports` are that name's from the last poll.
- * The known server comes first, because the name may also lead to replicas or to a stale master. If DNS has left it, it
- * may be retired. It is then used only if the name leads to one of its replicas.
+ * The known server comes first, because the name may also lead to replicas or to a stale master. It is also used if
+ * the name leads to a replica instead, as an outdated record does, unless it is retired.
  */
 export function selectAddress(
   resolved: readonly NodeAddress[],
@@ -23,14 +25,11 @@ export function selectAddress(
     !reports.some((one) => sameAddress(one.address, address));
   const usable = reports.filter(({ address, role }) => role.kind === known.kind && isResolved(address));
   if (!isResolved(known.address)) {
-    const isOutdated = reports.some((one) => isResolved(one.address) && isReplicaOf(one, known.address));
+    const isOutdated =
+      !known.isRetired && reports.some((one) => isResolved(one.address) && one.role.kind === 'replica');
     const fallback = isOutdated ? undefined : resolved[0];
     return usable[0]?.address ?? resolved.find(isUnknown) ?? fallback ?? known.address;
   }
   const hasReplied = usable.some(({ address }) => sameAddress(address, known.address));
   return (hasReplied ? undefined : usable.find((one) => hasSameRunId(one, known))?.address) ?? known.address;
-}
-
-function isReplicaOf({ role }: NodeReport, master: NodeAddress): boolean {
-  return role.kind === 'replica' && role.of !== undefined && sameAddress(role.of, master);
 }

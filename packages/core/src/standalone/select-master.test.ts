@@ -71,11 +71,17 @@ describe('the master in use', () => {
     ],
     ['is kept if one writer is left', { writers: new Set(['1', '2']) }, [moved], 'keep'],
     ['is kept if one writer may be left', { writers: new Set([undefined, '2']) }, [moved], 'keep'],
-    ['is kept without clients', { isConfigured: false }, [moved], 'keep'],
-    ['is kept for readers', { hasReaders: true }, [moved], 'keep'],
     [
-      'is left by readers if only a replica has named it',
-      { hasReaders: true, isConfigured: false },
+      'is kept if only DNS leads readers elsewhere',
+      { readers: new Set(['3']), isConfigured: false },
+      [moved],
+      'keep',
+    ],
+    ['is kept without clients', { isConfigured: false }, [moved], 'keep'],
+    ['is kept for readers', { readers: new Set(['2']) }, [moved], 'keep'],
+    [
+      'is left if the replica that has named it is promoted',
+      { readers: new Set(['2']), isConfigured: false },
       [moved],
       'use a 10.0.1.1',
     ],
@@ -147,7 +153,7 @@ describe('the master in use', () => {
       hasClients: true,
       silentMs: 0,
       writers: new Set<string>(),
-      hasReaders: false,
+      readers: new Set<string>(),
     };
     expect(select(reports, { ...a, ...healthy, ...changes })).toBe(expected);
   });

@@ -23,7 +23,8 @@ export interface CurrentMaster extends Route {
   readonly silentMs: number;
   /** The run IDs of the servers that its writers are connected to. DNS can have sent them to another one. */
   readonly writers: ReadonlySet<string | undefined>;
-  readonly hasReaders: boolean;
+  /** The same for all readers. */
+  readonly readers: ReadonlySet<string | undefined>;
 }
 
 /**
@@ -78,13 +79,13 @@ function isRefusal(role: NodeReport['role'] | undefined): boolean {
 
 /**
  * A master that neither DNS nor a writer leads to is not in use. It is left for the server that the writers have reached by
- * themselves. If there are only readers, a master that their replica has named is left for a configured one.
+ * themselves. If there are only readers, a master that their replica has named is left once that replica is promoted.
  */
 function isUsedInstead(current: CurrentMaster, report: NodeReport): boolean {
-  const { runId, writers, hasReaders, isConfigured } = current;
+  const { runId, writers, readers, isConfigured } = current;
   if (runId === undefined || report.runId === undefined || report.runId === runId) return false;
   if (writers.has(runId) || writers.has(undefined)) return false;
-  return writers.size > 0 ? writers.has(report.runId) : hasReaders && !isConfigured;
+  return writers.size > 0 ? writers.has(report.runId) : !isConfigured && readers.has(report.runId);
 }
 
 function isOtherRouteTo(current: CurrentMaster, report: NodeReport): boolean {

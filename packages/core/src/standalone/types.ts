@@ -18,9 +18,19 @@ export interface Contact {
   readonly poll: PollResult | undefined;
   /** The clients' sockets that have the same peer as that monitor. */
   sockets(): Socket[];
-  /** The run ID behind each writer's socket. */
+  /** The run ID behind the socket of each writer of this node, and of each reader of any node. */
   writers(): (string | undefined)[];
-  readonly hasReaders: boolean;
+  readers(): (string | undefined)[];
+}
+
+/** Stands for one client of a factory, whose socket is not ours. */
+export interface ClientRoute {
+  /** Waits until the master's host name leads to a master. */
+  readonly address: Promise<NodeAddress>;
+  /** Whether the resolver monitors that server, so that a move follows its demotion. */
+  isMonitored(): boolean;
+  /** Call this when the client closes. */
+  release(): void;
 }
 
 /** Without Sentinel, the source also needs to know how the master in use is doing. */
