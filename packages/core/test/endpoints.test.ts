@@ -290,6 +290,24 @@ describe('the master in use, beside a second master', () => {
     await eventually(() => expect(nodes.resolver.topology.verified).toBe(false));
   });
 
+  it('is not awaited if it hangs after a demotion', async () => {
+    const [a, b] = await startNodes();
+    const nodes = new NamedNodes([a], { commandTimeoutMs: 500 });
+    const running = await nodes.connect();
+    // Replies to a client keep it from counting as silent, so only the demotion can end the wait.
+    const ping = (): boolean => running.write('*1\r\n$4\r\nPING\r\n');
+    running.on('data', ping);
+    ping();
+    replicate(a, await deadAddress());
+    await until(() => !nodes.resolver.topology.verified);
+    await nodes.afterPoll();
+    a.hang('role');
+    await nodes.afterPoll();
+    nodes.records = [b];
+    await nodes.usesMaster(nodes.name);
+    expect((await nodes.connect()).remoteAddress).toBe(b.host);
+  });
+
   it('is replaced after a crash', async () => {
     const [nodes, a, b] = await start();
     await nodes.connect();

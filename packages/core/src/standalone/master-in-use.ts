@@ -15,6 +15,7 @@ export class MasterInUse {
   readonly #listeners: ReadonlySet<NodeSetListener>;
   readonly #silence = new MasterSilence();
   #current: Master | undefined;
+  #wasDemoted = false;
   /** The master that a replica has named, until it has worked. */
   #named: (Selection & { readonly action: 'follow' }) | undefined;
 
@@ -73,13 +74,16 @@ export class MasterInUse {
 
   #setCurrent(master: Master): void {
     this.#current = master;
+    this.#wasDemoted = false;
     this.#silence.reset();
   }
 
   #assess(current: Master, reports: readonly NodeReport[], askedAt: number): CurrentMaster {
     const own = reports.find((report) => sameRoute(report, current));
     const poll = this.#lastPoll();
-    const master = [poll?.role, own?.role].find((role) => role?.kind === 'master');
+    const roles = [poll?.role, own?.role];
+    const master = roles.find((role) => role?.kind === 'master');
+    this.#wasDemoted = !master && (this.#wasDemoted || roles.some((role) => role?.kind === 'replica'));
     const runId = master ? master.instance?.runId : current.runId;
     this.#current = { ...current, runId };
     const contacts = this.#contacts();
@@ -94,10 +98,11 @@ export class MasterInUse {
       runId,
       isConfigured: this.#isConfigured(current.node),
       monitored: poll?.role,
+      wasDemoted: this.#wasDemoted,
       hasClients: sockets.length > 0,
       writers,
       readers: new Set(contacts.flatMap((contact) => contact.readers())),
-      silentMs: this.#silence.measure([poll?.role, own?.role], sockets, { askedAt, failingSince }),
+      silentMs: this.#silence.measure(roles, sockets, { askedAt, failingSince }),
     };
   }
 

@@ -18,6 +18,8 @@ export interface CurrentMaster extends Route {
   readonly isConfigured: boolean;
   /** The last result of its monitor, which keeps one connection open. */
   readonly monitored: NodeReport['role'] | undefined;
+  /** Whether its last reply had the role `replica`. */
+  readonly wasDemoted: boolean;
   /** Whether a client still has an open socket to it. */
   readonly hasClients: boolean;
   readonly silentMs: number;
@@ -63,12 +65,12 @@ export function selectMaster(reports: readonly NodeReport[], current: CurrentMas
 }
 
 function stateOf(
-  { monitored, hasClients, silentMs }: CurrentMaster,
+  { monitored, wasDemoted, hasClients, silentMs }: CurrentMaster,
   polled: NodeReport['role'] | undefined,
 ): 'up' | 'late' | 'refuses' | 'demoted' | 'gone' {
   if (monitored?.kind === 'master' || polled?.kind === 'master') return 'up';
   if (monitored?.kind === 'replica' || polled?.kind === 'replica') return 'demoted';
-  if (silentMs >= maxSilenceMs) return 'gone';
+  if (wasDemoted || silentMs >= maxSilenceMs) return 'gone';
   if (!isRefusal(polled) || !isRefusal(monitored ?? polled)) return 'late';
   return hasClients ? 'refuses' : 'gone';
 }
