@@ -7,10 +7,15 @@ import type { Contact, NodeSetListener, ParsedNodeSetOptions } from './types.ts'
 
 type Master = Route & Pick<NodeReport, 'runId'>;
 
+/** A factory's client, and the server that it was created for. */
+export interface FactoryClient extends Pick<NodeReport, 'address' | 'runId'> {
+  onOutdated(): void;
+}
+
 /** Gathers what {@link selectMaster} needs to know about the master in use, and applies its result. */
 export class MasterInUse {
-  /** The server of each client that a factory has open. */
-  readonly factoryClients: Set<Pick<NodeReport, 'address' | 'runId'>> = new Set();
+  /** The clients that factories have open. */
+  readonly factoryClients: Set<FactoryClient> = new Set();
   readonly #options: ParsedNodeSetOptions;
   readonly #listeners: ReadonlySet<NodeSetListener>;
   readonly #silence = new MasterSilence();

@@ -6,9 +6,9 @@ import { backoff } from '../wire/backoff.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import type { HostNames } from './host-names.ts';
-import type { MasterInUse } from './master-in-use.ts';
+import type { FactoryClient, MasterInUse } from './master-in-use.ts';
 import type { NodePoller } from './node-poller.ts';
-import type { NodeReport, Route } from './node-reports.ts';
+import { hasSameRunId, type NodeReport, type Route } from './node-reports.ts';
 import { assertMasterOf } from './replication-ids.ts';
 import { selectAddress, type KnownServer } from './select-address.ts';
 import type { ClientRoute, ParsedNodeSetOptions } from './types.ts';
@@ -76,20 +76,32 @@ export class Router {
   routeClient(node: NodeAddress, closing: AbortSignal): ClientRoute {
     const { signal, unlink, abort } = linkSignals(undefined, closing);
     const { factoryClients } = this.#master;
-    let server = this.#knownServer(node);
-    const address = this.#findMaster(node, signal).then((found) => {
-      server = found;
-      if (!signal.aborted) factoryClients.add(server);
-      return server.address;
+    let onOutdated = (): void => {};
+    const outdated = new Promise<void>((resolve) => (onOutdated = resolve));
+    let client: FactoryClient = { ...this.#knownServer(node), onOutdated };
+    const address = this.#waitForMaster(node, signal).then((found) => {
+      client = { ...found, onOutdated };
+      if (!signal.aborted) factoryClients.add(client);
+      return client.address;
     });
     return {
       address: address.finally(unlink).finally(keepProcessAlive()),
-      isMonitored: () => sameAddress(server.address, this.#knownServer(node).address),
+      outdated,
+      isMonitored: () => sameAddress(client.address, this.#knownServer(node).address),
       release: () => {
         abort(new Error('The client is closed.'));
-        factoryClients.delete(server);
+        factoryClients.delete(client);
       },
     };
+  }
+
+  /** See {@link ClientRoute.outdated}. */
+  async checkClientRoutes(node: NodeAddress, signal: AbortSignal): Promise<void> {
+    const known = this.#knownServer(node);
+    const clients = [...this.#master.factoryClients].filter((one) => sameAddress(one.address, known.address));
+    const found = clients.length > 0 && (await this.#findMaster(node, signal));
+    if (!found || sameAddress(found.address, known.address) || hasSameRunId(found, known)) return;
+    for (const client of clients) client.onOutdated();
   }
 
   /** Whether a configured address leads there now. The master in use is polled without that too. */
@@ -98,17 +110,22 @@ export class Router {
     return this.#isConfigured(node) && addresses.some((one) => sameAddress(one, address));
   }
 
-  async #findMaster(node: NodeAddress, signal: AbortSignal): Promise<KnownServer> {
+  async #waitForMaster(node: NodeAddress, signal: AbortSignal): Promise<KnownServer> {
     for (let delay = backoff({ initialMs: 50, maxMs: 500 }); ; delay = delay.next()) {
-      const name = this.#nameToResolve(node, this.#knownServer(node));
-      const address = name && (await this.#resolve(name, node, signal));
-      const known = this.#knownServer(node);
-      if (!name || !address || signal.aborted || sameAddress(address, known.address)) return known;
-      const report = await this.#poller.query({ node: name, address });
-      if (report.role.kind === 'master') return { address, kind: 'master', runId: report.runId };
-      if (sameAddress(selectAddress([address], [report], known), known.address)) return known;
+      const found = await this.#findMaster(node, signal);
+      if (found) return found;
       await sleep(delay.delayMs, signal);
     }
+  }
+
+  async #findMaster(node: NodeAddress, signal: AbortSignal): Promise<KnownServer | undefined> {
+    const name = this.#nameToResolve(node, this.#knownServer(node));
+    const address = name && (await this.#resolve(name, node, signal));
+    const known = this.#knownServer(node);
+    if (!name || !address || signal.aborted || sameAddress(address, known.address)) return known;
+    const report = await this.#poller.query({ node: name, address });
+    if (report.role.kind === 'master') return { address, kind: 'master', runId: report.runId };
+    return sameAddress(selectAddress([address], [report], known), known.address) ? known : undefined;
   }
 
   async #resolve(name: NodeAddress, node: NodeAddress, signal: AbortSignal): Promise<NodeAddress> {

@@ -33,3 +33,21 @@ it.each<[string, polls: string, expected: string]>([
   const former = ['a1', 'a2', 'b1', 'b2', 'a', 'b'].filter((one) => takeover?.isFormer(processOf(one)));
   expect([takeover?.kind, ...former].join(' ')).toBe(expected);
 });
+
+it.each<[string, polls: string, roundTripMs: number, expected: boolean]>([
+  ['a poll on the same connection', 'a1 a1', 1, false],
+  ['the first connection', 'a1', Infinity, false],
+  ['a new connection', 'a1 a1', Infinity, true],
+  ['a new connection after a timeout', 'a1 down a1', Infinity, false],
+  ['a restart', 'a1 down a2', Infinity, true],
+  ['another IP address', 'a1 down b2', Infinity, false],
+])('whether the master has closed its connections: %s', (_, events, roundTripMs, expected) => {
+  const [takeovers, name] = [new Takeovers(), { host: 'name', port: 1 }];
+  const results = events.split(' ').map((event) => {
+    const poll = { ...pollOf(event), roundTripMs };
+    const result = takeovers.hasClosedConnections(name, poll);
+    takeovers.record(name, poll);
+    return result;
+  });
+  expect(results.at(-1)).toBe(expected);
+});

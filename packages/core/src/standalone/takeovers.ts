@@ -49,6 +49,17 @@ export class Takeovers {
     return undefined;
   }
 
+  /**
+   * Whether the master at this IP address has restarted, or has closed its monitor's connection. A timeout does not count,
+   * because the monitor closes that connection itself. Call this before {@link record}.
+   */
+  hasClosedConnections(address: NodeAddress, { role, roundTripMs }: PollResult): boolean {
+    const known = this.lastMaster(address);
+    if (role.kind !== 'master' || !role.instance || role.instance.peer !== known?.instance.peer) return false;
+    const hasReconnected = roundTripMs === Infinity && known?.fault === undefined;
+    return hasReconnected || role.instance.runId !== known?.instance.runId;
+  }
+
   /** Call this when the monitor leaves the master's former IP address. */
   forgetPoll(address: NodeAddress): void {
     const known = this.lastMaster(address);

@@ -27,6 +27,11 @@ export interface Contact {
 export interface ClientRoute {
   /** Waits until the master's host name leads to a master. */
   readonly address: Promise<NodeAddress>;
+  /**
+   * Resolves if that server has closed its connections while the name leads to another master. A library that reconnects
+   * by itself would return to the IP address, where a plain client resolves the name.
+   */
+  readonly outdated: Promise<void>;
   /** Whether the resolver monitors that server, so that a move follows its demotion. */
   isMonitored(): boolean;
   /** Call this when the client closes. */
