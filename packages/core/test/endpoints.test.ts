@@ -144,6 +144,22 @@ describe('a host name', () => {
     },
   );
 
+  it("moves a factory's blocked call when the master closes its connections", async () => {
+    const [a, b] = await startNodes();
+    const nodes = new NamedNodes([a]);
+    await using factory = createClientFactory(nodes.resolver, { create: ({ host }) => host, close() {} });
+    const started = new Set<string>();
+    const result = factory.run(
+      (host) => (started.add(host).size === 1 ? new Promise<string>(() => {}) : Promise.resolve(host)),
+      { repeat: 'moved' },
+    );
+    await until(() => started.has(a.host));
+    nodes.records = [b];
+    await nodes.afterPoll();
+    a.dropConnections();
+    expect(await result).toBe(b.host);
+  });
+
   it('is followed to another master once all writers are there', async () => {
     const [a, b] = await startNodes();
     const nodes = new NamedNodes([a]);
