@@ -15,6 +15,7 @@ import { nodeFailure, openNodeForQuery } from './node.ts';
 export interface PollResult {
   readonly role: NodeRole | Unreachable;
   readonly peer: string | undefined;
+  /** `Infinity` if the poll had to open a connection, or failed. */
   readonly roundTripMs: number;
   readonly askedAt: number;
 }

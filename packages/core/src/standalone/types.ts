@@ -28,8 +28,8 @@ export interface ClientRoute {
   /** Waits until the master's host name leads to a master. */
   readonly address: Promise<NodeAddress>;
   /**
-   * Resolves if that server has closed its connections while the name leads to another master. A library that reconnects
-   * by itself would return to the IP address, where a plain client resolves the name.
+   * Resolves if that server has restarted or closed its monitor's connection, while the name leads to another master. The
+   * client has probably lost its connection too. If its library reconnects by itself, it returns to the old IP address.
    */
   readonly outdated: Promise<void>;
   /** Whether the resolver monitors that server, so that a move follows its demotion. */
