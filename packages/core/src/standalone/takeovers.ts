@@ -8,6 +8,10 @@ import type { PollResult } from '../nodes/node-monitor.ts';
  * demotion or an outage.
  */
 
+const minServerTimeoutMs = 1000;
+/** A server measures idle time in whole seconds, and a check can be late. */
+const serverTimeoutSpreadMs = 1500;
+
 type Fault = 'outage' | 'demotion';
 
 /** How the master at an address has returned from a fault. */
@@ -25,6 +29,8 @@ interface Known {
   readonly instance: ServerProcess;
   readonly fault: Fault | undefined;
   readonly poll: PollResult | undefined;
+  /** How long the monitor's connection had been idle when the master last closed it. */
+  readonly closedAfterMs: number | undefined;
 }
 
 /** Follows the monitors' polls of the addresses that have had a master. */
@@ -37,7 +43,8 @@ export class Takeovers {
     const { role } = poll;
     if (role.kind === 'master' && role.instance) {
       const { instance } = role;
-      this.#known.set(key, { instance, fault: undefined, poll });
+      const closedAfterMs = idleBeforeClose(known, poll) ?? known?.closedAfterMs;
+      this.#known.set(key, { instance, fault: undefined, poll, closedAfterMs });
       return known?.fault && takeoverOf(known.instance, instance, known.fault);
     }
     const fault = {
@@ -50,14 +57,16 @@ export class Takeovers {
   }
 
   /**
-   * Whether the master at this IP address has restarted, or has closed its monitor's connection. A timeout does not count,
-   * because the monitor closes that connection itself. Call this before {@link record}.
+   * Whether the master at this IP address has restarted, or has closed its monitor's connection. Call this before
+   * {@link record}.
    */
-  hasClosedConnections(address: NodeAddress, { role, roundTripMs }: PollResult): boolean {
+  hasClosedConnections(address: NodeAddress, poll: PollResult): boolean {
+    const { role } = poll;
     const known = this.lastMaster(address);
     if (role.kind !== 'master' || !role.instance || role.instance.peer !== known?.instance.peer) return false;
-    const hasReconnected = roundTripMs === Infinity && known?.fault === undefined;
-    return hasReconnected || role.instance.runId !== known?.instance.runId;
+    if (role.instance.runId !== known?.instance.runId) return true;
+    const idleMs = idleBeforeClose(known, poll);
+    return idleMs !== undefined && !isServerTimeout(idleMs, known?.closedAfterMs);
   }
 
   /** Call this when the monitor leaves the master's former IP address. */
@@ -70,6 +79,19 @@ export class Takeovers {
   lastMaster(address: NodeAddress): Known | undefined {
     return this.#known.get(addressKey(address));
   }
+}
+
+/** Returns nothing if the connection is still open. After a fault, the monitor may have closed it itself. */
+function idleBeforeClose(known: Known | undefined, { askedAt, roundTripMs }: PollResult): number | undefined {
+  const wasClosed = roundTripMs === Infinity && known?.fault === undefined;
+  return wasClosed && known?.poll ? askedAt - known.poll.askedAt : undefined;
+}
+
+/** A server's `timeout` closes the monitor's connection after the same idle time again, and leaves busy clients connected. */
+function isServerTimeout(idleMs: number, previousMs = 0): boolean {
+  return (
+    Math.min(idleMs, previousMs) > minServerTimeoutMs && Math.abs(idleMs - previousMs) < serverTimeoutSpreadMs
+  );
 }
 
 function takeoverOf(former: ServerProcess, next: ServerProcess, fault: Fault): Takeover | undefined {
