@@ -52,22 +52,27 @@ it.each<[string, polls: string, roundTripMs: number, expected: boolean]>([
   expect(results.at(-1)).toBe(expected);
 });
 
-it.each<[string, earlierMs: number[], idleMs: number, expected: boolean]>([
-  ['for the first time', [], 3000, true],
-  ['as long as last time', [2100], 3000, false],
-  ['longer than last time', [2100], 7000, true],
-  ['less long than last time', [7000], 2100, true],
-  ['for less than any timeout', [1100], 900, true],
-  ['for less than any timeout last time', [900], 1100, true],
-])('whether a closed connection counts if it was idle %s', (_, earlierMs, idleMs, expected) => {
-  const [takeovers, name] = [new Takeovers(), { host: 'name', port: 1 }];
-  let askedAt = 0;
-  const pollAfter = (ms: number, roundTripMs: number): PollResult => {
-    askedAt += ms;
-    return { ...pollOf('a1'), roundTripMs, askedAt };
-  };
-  takeovers.record(name, pollAfter(0, Infinity));
-  for (const ms of earlierMs) takeovers.record(name, pollAfter(ms, Infinity));
-  takeovers.record(name, pollAfter(10, 1));
-  expect(takeovers.hasClosedConnections(name, pollAfter(idleMs, Infinity))).toBe(expected);
-});
+it.each<[string, closedAfterMs: number[], openForMs: number, idleMs: number, expected: boolean]>([
+  ['for the first time', [], 10, 3000, true],
+  ['as long as last time', [2100], 10, 3000, false],
+  ['as long as last time, and it has lasted about as long since', [2100], 2900, 3000, false],
+  ['as long as last time, but it has lasted longer since', [2100], 8000, 3000, true],
+  ['longer than last time', [2100], 10, 7000, true],
+  ['less long than last time', [7000], 10, 2100, true],
+  ['within the default interval', [2100], 10, 1200, true],
+  ['within the default interval last time', [1200], 10, 2100, true],
+])(
+  'whether a closed connection counts if it was idle %s',
+  (_, closedAfterMs, openForMs, idleMs, expected) => {
+    const [takeovers, name] = [new Takeovers(), { host: 'name', port: 1 }];
+    let askedAt = 0;
+    const pollAfter = (ms: number, roundTripMs: number): PollResult => {
+      askedAt += ms;
+      return { ...pollOf('a1'), roundTripMs, askedAt };
+    };
+    takeovers.record(name, pollAfter(0, Infinity));
+    for (const ms of closedAfterMs) takeovers.record(name, pollAfter(ms, Infinity));
+    takeovers.record(name, pollAfter(openForMs, 1));
+    expect(takeovers.hasClosedConnections(name, pollAfter(idleMs, Infinity))).toBe(expected);
+  },
+);

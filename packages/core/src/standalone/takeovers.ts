@@ -8,7 +8,8 @@ import type { PollResult } from '../nodes/node-monitor.ts';
  * demotion or an outage.
  */
 
-const minServerTimeoutMs = 1000;
+/** Exceeds the default poll interval with its jitter, so that every close counts at that interval. */
+const minServerTimeoutMs = 1500;
 /** A server measures idle time in whole seconds, and a check can be late. */
 const serverTimeoutSpreadMs = 1500;
 
@@ -29,7 +30,7 @@ interface Known {
   readonly instance: ServerProcess;
   readonly fault: Fault | undefined;
   readonly poll: PollResult | undefined;
-  /** How long the monitor's connection had been idle when the master last closed it. */
+  /** How long the monitor's connection had been idle when the master last closed it, unless one has lasted longer since. */
   readonly closedAfterMs: number | undefined;
 }
 
@@ -43,7 +44,7 @@ export class Takeovers {
     const { role } = poll;
     if (role.kind === 'master' && role.instance) {
       const { instance } = role;
-      const closedAfterMs = idleBeforeClose(known, poll) ?? known?.closedAfterMs;
+      const closedAfterMs = idleBeforeClose(known, poll) ?? possibleTimeoutMs(known, poll);
       this.#known.set(key, { instance, fault: undefined, poll, closedAfterMs });
       return known?.fault && takeoverOf(known.instance, instance, known.fault);
     }
@@ -85,6 +86,16 @@ export class Takeovers {
 function idleBeforeClose(known: Known | undefined, { askedAt, roundTripMs }: PollResult): number | undefined {
   const wasClosed = roundTripMs === Infinity && known?.fault === undefined;
   return wasClosed && known?.poll ? askedAt - known.poll.askedAt : undefined;
+}
+
+/** A connection that stays open for longer proves that the last close was not caused by the server's `timeout`. */
+function possibleTimeoutMs(
+  known: Known | undefined,
+  { askedAt, roundTripMs }: PollResult,
+): number | undefined {
+  if (known?.closedAfterMs === undefined) return undefined;
+  const idleMs = roundTripMs < Infinity && known.poll ? askedAt - known.poll.askedAt : 0;
+  return idleMs > known.closedAfterMs + serverTimeoutSpreadMs ? undefined : known.closedAfterMs;
 }
 
 /** A server's `timeout` closes the monitor's connection after the same idle time again, and leaves busy clients connected. */
