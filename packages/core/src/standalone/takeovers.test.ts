@@ -7,7 +7,7 @@ import { Takeovers } from './takeovers.ts';
 const processOf = ([peer, runId]: string): ServerProcess => ({ peer, runId });
 
 function pollOf(event: string): PollResult {
-  const times = { peer: undefined, roundTripMs: 1, askedAt: 0 };
+  const times = { peer: undefined, roundTripMs: 1, isNewConnection: false, askedAt: 0 };
   if (event === 'down') return { ...times, role: { kind: 'unreachable', error: new Error('No reply.') } };
   if (event === 'replica')
     return { ...times, role: { kind: 'replica', of: undefined, linkUp: true, offset: 0 } };
@@ -34,17 +34,17 @@ it.each<[string, polls: string, expected: string]>([
   expect([takeover?.kind, ...former].join(' ')).toBe(expected);
 });
 
-it.each<[string, polls: string, roundTripMs: number, expected: boolean]>([
-  ['a poll on the same connection', 'a1 a1', 1, false],
-  ['the first connection', 'a1', Infinity, false],
-  ['a new connection', 'a1 a1', Infinity, true],
-  ['a new connection after a timeout', 'a1 down a1', Infinity, false],
-  ['a restart', 'a1 down a2', Infinity, true],
-  ['another IP address', 'a1 down b2', Infinity, false],
-])('whether the master has closed its connections: %s', (_, events, roundTripMs, expected) => {
+it.each<[string, polls: string, isNewConnection: boolean, expected: boolean]>([
+  ['a poll on the same connection', 'a1 a1', false, false],
+  ['the first connection', 'a1', true, false],
+  ['a new connection', 'a1 a1', true, true],
+  ['a new connection after a timeout', 'a1 down a1', true, false],
+  ['a restart', 'a1 down a2', true, true],
+  ['another IP address', 'a1 down b2', true, false],
+])('whether the master has closed its connections: %s', (_, events, isNewConnection, expected) => {
   const [takeovers, name] = [new Takeovers(), { host: 'name', port: 1 }];
   const results = events.split(' ').map((event) => {
-    const poll = { ...pollOf(event), roundTripMs };
+    const poll = { ...pollOf(event), isNewConnection };
     const result = takeovers.hasClosedConnections(name, poll);
     takeovers.record(name, poll);
     return result;
@@ -66,13 +66,13 @@ it.each<[string, closedAfterMs: number[], openForMs: number, idleMs: number, exp
   (_, closedAfterMs, openForMs, idleMs, expected) => {
     const [takeovers, name] = [new Takeovers(), { host: 'name', port: 1 }];
     let askedAt = 0;
-    const pollAfter = (ms: number, roundTripMs: number): PollResult => {
+    const pollAfter = (ms: number, isNewConnection: boolean): PollResult => {
       askedAt += ms;
-      return { ...pollOf('a1'), roundTripMs, askedAt };
+      return { ...pollOf('a1'), isNewConnection, askedAt };
     };
-    takeovers.record(name, pollAfter(0, Infinity));
-    for (const ms of closedAfterMs) takeovers.record(name, pollAfter(ms, Infinity));
-    takeovers.record(name, pollAfter(openForMs, 1));
-    expect(takeovers.hasClosedConnections(name, pollAfter(idleMs, Infinity))).toBe(expected);
+    takeovers.record(name, pollAfter(0, true));
+    for (const ms of closedAfterMs) takeovers.record(name, pollAfter(ms, true));
+    takeovers.record(name, pollAfter(openForMs, false));
+    expect(takeovers.hasClosedConnections(name, pollAfter(idleMs, true))).toBe(expected);
   },
 );

@@ -83,18 +83,21 @@ export class Takeovers {
 }
 
 /** Returns nothing if the connection is still open. After a fault, the monitor may have closed it itself. */
-function idleBeforeClose(known: Known | undefined, { askedAt, roundTripMs }: PollResult): number | undefined {
-  const wasClosed = roundTripMs === Infinity && known?.fault === undefined;
+function idleBeforeClose(
+  known: Known | undefined,
+  { askedAt, isNewConnection }: PollResult,
+): number | undefined {
+  const wasClosed = isNewConnection && known?.fault === undefined;
   return wasClosed && known?.poll ? askedAt - known.poll.askedAt : undefined;
 }
 
 /** A connection that stays open for longer proves that the last close was not caused by the server's `timeout`. */
 function possibleTimeoutMs(
   known: Known | undefined,
-  { askedAt, roundTripMs }: PollResult,
+  { askedAt, isNewConnection }: PollResult,
 ): number | undefined {
   if (known?.closedAfterMs === undefined) return undefined;
-  const idleMs = roundTripMs < Infinity && known.poll ? askedAt - known.poll.askedAt : 0;
+  const idleMs = !isNewConnection && known.poll ? askedAt - known.poll.askedAt : 0;
   return idleMs > known.closedAfterMs + serverTimeoutSpreadMs ? undefined : known.closedAfterMs;
 }
 
