@@ -8,7 +8,7 @@ import type { PollResult } from '../nodes/node-monitor.ts';
  * demotion or an outage.
  */
 
-/** Exceeds the default poll interval with its jitter, so that every close counts at that interval. */
+/** Exceeds the default poll interval with its jitter, so that no close within that interval is taken for a timeout. */
 const minServerTimeoutMs = 1500;
 /** A server measures idle time in whole seconds, and a check can be late. */
 const serverTimeoutSpreadMs = 1500;
@@ -58,8 +58,8 @@ export class Takeovers {
   }
 
   /**
-   * Whether the master at this IP address has restarted, or has closed its monitor's connection. Call this before
-   * {@link record}.
+   * Whether the master at this IP address has restarted, or has closed its monitor's connection. A close that looks like the
+   * server's `timeout` does not count. Call this before {@link record}.
    */
   hasClosedConnections(address: NodeAddress, poll: PollResult): boolean {
     const { role } = poll;
@@ -91,7 +91,7 @@ function idleBeforeClose(
   return wasClosed && known?.poll ? askedAt - known.poll.askedAt : undefined;
 }
 
-/** A connection that stays open for longer proves that the last close was not caused by the server's `timeout`. */
+/** Keeps `closedAfterMs` until a connection survives a longer idle time, which proves that it is not the server's `timeout`. */
 function possibleTimeoutMs(
   known: Known | undefined,
   { askedAt, isNewConnection }: PollResult,
