@@ -1,5 +1,4 @@
 // The store's contract for each client, layout and prefix, beside a second store and foreign keys.
-// With the path of an earlier release's store as the argument, that release writes the existing entries.
 import { deepEqual, equal, rejects } from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
@@ -8,7 +7,6 @@ import { createRedis } from '@switchmaster/ioredis';
 import { createClient, createSentinel } from '@switchmaster/node-redis';
 import { startCluster } from '@switchmaster/testing';
 
-const earlier = process.argv[2] && (await import(process.argv[2]));
 const cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
 const master = await cluster.master();
 const { name } = cluster;
@@ -21,7 +19,7 @@ const clients = {
   'createSentinel()': (options) =>
     createSentinel({ name, sentinelRootNodes: sentinels, ...options }).connect(),
 };
-/** What precedes each key, and how the value 1 is stored. Released formats must not change. */
+/** What precedes each key, and how the value 1 is stored. Stored formats must not change. */
 const layouts = { keyv: ['cache::', '{"value":1}'], 'no-namespace': ['', '{"value":1}'], json: ['', '1'] };
 /** The client's prefix, and those of the store. They contain a wildcard and the namespace separator. */
 const prefixes = new Map([
@@ -37,22 +35,17 @@ async function expectContract(t, client, { layout, ofClient, keyPrefix }) {
   const [namespace, stored] = layouts[layout];
   const warn = t.mock.method(process, 'emitWarning', () => {});
   const options = { client, layout, ...timeouts, ...(keyPrefix && { keyPrefix }) };
-  const open = (create) => {
-    const store = create(options);
-    t.after(() => store.disconnect());
-    return store;
-  };
   await master.command('FLUSHALL');
 
   // Every release has sent this command, and has left the client's prefix to the client.
   const set = ['SET', `${namespace}old`, stored];
   if (keyPrefix) await master.command(...set.with(1, keyPrefix + set[1]));
-  else if (earlier) await open(earlier.createStore).set('old', 1);
   else await (client.call ? client.call(...set) : client.sendCommand(set));
   const start = (await master.command('RANDOMKEY')).slice(0, -'old'.length);
   const isIgnored = ofClient !== undefined && !start.startsWith(ofClient);
 
-  const keyv = open(createStore);
+  const keyv = createStore(options);
+  t.after(() => keyv.disconnect());
   await Promise.all([keyv.set('user:1', 1), second.set('user:1', 2), master.command('SET', 'foreign', '3')]);
   await master.command('LPUSH', `${start}user:list`, '4');
   const others = ['pp::user:1', 'foreign', `${start}user:list`];

@@ -68,7 +68,7 @@ function releasedText(path: string): string {
 
 test('after the release, no page for users depends on the removed instructions', () => {
   const leftovers = documentFiles()
-    .filter((path) => !/CONTRIBUTING|CHANGELOG|\/released\//.test(path))
+    .filter((path) => !/CONTRIBUTING|CHANGELOG/.test(path))
     .flatMap((path) => {
       const page = releasedText(path);
       const lacksVariable = /\$SWITCHMASTER\b/.test(page) && !page.includes('`$SWITCHMASTER` is');
@@ -78,7 +78,7 @@ test('after the release, no page for users depends on the removed instructions',
 });
 
 test('after the release, no page says that the packages are not on npm', () => {
-  const pages = documentFiles().filter((path) => !path.includes('/released/'));
+  const pages = documentFiles();
   expect(pages).toContainEqual(expect.stringMatching(/CONTRIBUTING\.md$/));
   const outdated = pages.filter((path) => /on npm yet|unpublished -->/.test(releasedText(path)));
   expect(outdated).toEqual([]);
@@ -91,8 +91,8 @@ test('the install commands in the docs are up to date (run `pnpm install-lines`)
 
 // With a space in the path, npm would take the rest of a git URL for the name of a public repository.
 test('every command quotes the path of the clone', () => {
-  const unquoted = documentFiles()
-    .filter((path) => !path.includes('/released/'))
-    .flatMap((path) => readFileSync(path, 'utf8').match(/^.*(?<!["`])\$SWITCHMASTER\b.*$/gm) ?? []);
+  const unquoted = documentFiles().flatMap(
+    (path) => readFileSync(path, 'utf8').match(/^.*(?<!["`])\$SWITCHMASTER\b.*$/gm) ?? [],
+  );
   expect(unquoted).toEqual([]);
 });

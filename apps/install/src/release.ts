@@ -2,15 +2,14 @@
 // registry, and installs each package from there as its README describes.
 
 import { deepEqual, equal, match, rejects } from 'node:assert/strict';
-import { appendFile, readFile, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { startCluster } from '@switchmaster/testing';
-import { extract, guides, root, version as currentVersion } from './docs.ts';
+import { manifests } from './compatibility/peers.ts';
+import { guides, root, version as currentVersion } from './docs.ts';
 import { expectExamples, expectLine } from './expect.ts';
 import { withInstallLines } from './install-lines.ts';
 import { Registry } from './registry.ts';
-import { manifests } from './released/peers.ts';
-import { readReleases } from './released/releases.ts';
 import { run } from './run.ts';
 import { TempProject } from './temp-project.ts';
 
@@ -25,16 +24,11 @@ const inClone = (script: string, env: NodeJS.ProcessEnv = {}): Promise<string> =
 await run('git', ['clone', '--quiet', root, clone], scratch.path);
 await inClone('git config user.name rehearsal; git config user.email rehearsal@example.invalid');
 await inClone('pnpm install --prefer-offline');
-await inClone(
-  `pnpm --filter @switchmaster/core --filter @switchmaster/ioredis pack --pack-destination '${scratch.path}'`,
-);
 const version = await setVersion();
 await publish();
 console.log(`published: ${version}`);
 await expectGuides();
 await expectCli();
-await expectUpgrade();
-await expectFreeze();
 
 async function readJson(path: string): Promise<Record<string, unknown>> {
   return JSON.parse(await readFile(path, 'utf8')) as Record<string, unknown>;
@@ -104,28 +98,6 @@ async function expectGuides(): Promise<void> {
     await expectExamples(project, guide, cluster);
     console.log(`ok: ${guide.page}`);
   }
-}
-
-async function expectUpgrade(): Promise<void> {
-  await using project = await TempProject.create();
-  await registry.useIn(project.path, 'scoped');
-  await project.shell(`npm install '${scratch.path}'/*.tgz ioredis`);
-  await project.shell(extract('docs/pre-release.md', /`(npm\s+install\s[^`]*)`/).replaceAll(/\s+/g, ' '));
-  const installed = await project.shell('npm ls');
-  for (const name of ['core', 'ioredis']) expectLine(installed, `@switchmaster/${name}@${version}`);
-  console.log('ok: the upgrade');
-}
-
-async function expectFreeze(): Promise<void> {
-  const added = 'export const newValue = 1;\nexport type NewType = 1;\n';
-  await appendFile(join(clone, 'packages/proxy/src/index.ts'), added);
-  await inClone('pnpm release:freeze; pnpm format:check');
-  const frozen = readReleases(join(clone, 'apps/install/released')).find((one) => one.version === version);
-  const { values = '', types = '' } = frozen?.exports['@switchmaster/proxy'] ?? {};
-  match(values, /\bnewValue\b/);
-  match(types, /\bNewType\b/);
-  await rejects(inClone('pnpm release:freeze'), /already frozen/);
-  console.log('ok: the frozen folder');
 }
 
 async function expectCli(): Promise<void> {

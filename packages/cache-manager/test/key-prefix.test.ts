@@ -1,4 +1,4 @@
-// `pnpm check:released` tests every layout and prefix on the lowest and newest version of each client.
+// `pnpm check:compatibility` tests every layout and prefix on the lowest and newest version of each client.
 import { until } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { Redis as Valkey } from 'iovalkey';
