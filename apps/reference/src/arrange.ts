@@ -11,11 +11,8 @@ const mainGroup = 'Start here';
 
 export const groupOrder: string[] = [mainGroup, 'Functions', 'Classes', '*'];
 
-/** Removes deprecated names and adapter options, describes the modules and groups the main exports. Call it before TypeDoc sorts. */
+/** Removes adapter options, describes the modules and groups the main exports. Call it before TypeDoc sorts. */
 export function arrange(project: ProjectReflection): void {
-  for (const reflection of Object.values(project.reflections)) {
-    if (reflection.isDeclaration() && isDeprecated(reflection)) project.removeReflection(reflection);
-  }
   hideAdapterOptions(project);
   for (const entry of project.children ?? []) {
     const text = moduleSummaries.get(entry.name);
@@ -49,11 +46,6 @@ function hideAdapterOptions(project: ProjectReflection): void {
       parameter.type = ReferenceType.createResolvedReference(shown.name, shown, project);
   }
   project.removeReflection(find('AdapterStreamOptions'));
-}
-
-function isDeprecated({ comment, signatures = [] }: DeclarationReflection): boolean {
-  const isMarked = (one: Comment | undefined): boolean => one?.getTag('@deprecated') !== undefined;
-  return isMarked(comment) || (signatures.length > 0 && signatures.every((one) => isMarked(one.comment)));
 }
 
 function addToGroup(declaration: DeclarationReflection, text: string): void {

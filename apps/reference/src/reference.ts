@@ -18,13 +18,13 @@ interface Manifest {
   readonly exports?: Readonly<Record<string, { readonly '@switchmaster/source'?: string }>>;
 }
 
-/** The import specifier of each public entry point that is not deprecated, by source file. */
+/** The import specifier of each public entry point, by source file. */
 export function publicEntries(): Map<string, string> {
   const entries = readdirSync(join(root, 'packages')).flatMap((folder) => {
     const base = join(root, 'packages', folder);
     const { name, exports = {} } = JSON.parse(readFileSync(join(base, 'package.json'), 'utf8')) as Manifest;
     return Object.entries(exports).flatMap(([subpath, { '@switchmaster/source': source }]) =>
-      source && subpath !== './internal' && !source.includes('/compat/')
+      source && !subpath.startsWith('./internal')
         ? [[join(base, source), name + subpath.slice(1)] as const]
         : [],
     );

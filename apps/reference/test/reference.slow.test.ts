@@ -16,8 +16,6 @@ test(
     expect(undocumented.toSorted()).toEqual(['fixture', 'fixture: Undocumented', 'fixture: undocumented']);
     const core = pages.get('@switchmaster/core');
     expect(core?.slice(0, 3)).toEqual(['createResolver', 'createFailoverStream', 'createClientFactory']);
-    expect(core).not.toContain('checkDurable');
     expect(core).not.toContain('AdapterStreamOptions');
-    expect(pages.has('@switchmaster/testing/twins')).toBe(false);
   },
 );

@@ -76,14 +76,6 @@ describe('the contract between copies', () => {
     expect(keys).toEqual(expect.arrayContaining(released.map((name) => `switchmaster.${name}`)));
   });
 
-  it.each([
-    ['planned-holds', 'holds nextAt'],
-    ['news', 'lateWriters watchers isWatching beforeRead readUntil alertUntil late'],
-    ['rest', 'end'],
-  ])("keeps the fields of the shared state '%s'", (name, fields) => {
-    expect(Object.keys(contract.shared(name, () => ({})))).toEqual(fields.split(' '));
-  });
-
   it('keeps the members of a sentinel set that a resolver uses', async () => {
     await using fakes = await startFakes();
     const timeouts = { pingIntervalMs: 300, commandTimeoutMs: 400 };

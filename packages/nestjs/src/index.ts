@@ -15,5 +15,3 @@ export {
 } from './module/switchmaster.module.ts';
 export { SwitchmasterService } from './switchmaster.service.ts';
 export { getRedisToken, getResolverToken, type RedisReference } from './tokens.ts';
-// oxlint-disable-next-line typescript/no-deprecated -- released names
-export type { ClientRecipe, SwitchmasterOptionsAnywhere } from './compat.ts';

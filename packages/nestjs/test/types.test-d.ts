@@ -3,13 +3,7 @@ import type { Redis } from 'ioredis';
 import { Redis as Valkey } from 'iovalkey';
 import type { RedisClientPoolType, RedisClientType } from 'redis';
 import { expectTypeOf, test } from 'vitest';
-import {
-  SwitchmasterModule,
-  type ClientDriver,
-  type ClientRecipe,
-  type SwitchmasterConnectionOptions,
-  type SwitchmasterOptionsAnywhere,
-} from '../src/index.ts';
+import { SwitchmasterModule, type ClientDriver } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { nodeRedis, nodeRedisPool } from '../src/node-redis/index.ts';
 
@@ -21,13 +15,6 @@ test('drivers carry the type of their client', () => {
   expectTypeOf(nodeRedis()).toEqualTypeOf<ClientDriver<RedisClientType>>();
   expectTypeOf(nodeRedisPool()).toEqualTypeOf<ClientDriver<RedisClientPoolType>>();
 });
-
-/* oxlint-disable typescript/no-deprecated -- the aliases are under test */
-test('the deprecated names are aliases', () => {
-  expectTypeOf<ClientRecipe<Redis>>().toEqualTypeOf<ClientDriver<Redis>>();
-  expectTypeOf<SwitchmasterOptionsAnywhere>().toEqualTypeOf<SwitchmasterConnectionOptions>();
-});
-/* oxlint-enable typescript/no-deprecated */
 
 test('options are checked', () => {
   const options = { name: 'n', sentinels, client: ioredis({ keyPrefix: 'a' }) };

@@ -20,7 +20,6 @@ import { createFailoverSentinel, type SentinelClient } from './sentinel/create-s
 import type { FollowingOptions, SwitchmasterClientOptions } from './options.ts';
 import type { SentinelFailoverOptions } from './sentinel/failover-options.ts';
 
-export type * from './compat.ts';
 export type { SentinelClient, SentinelCommands, SentinelMethods } from './sentinel/create-sentinel.ts';
 export type { SentinelFailoverOptions } from './sentinel/failover-options.ts';
 export type {

@@ -3,7 +3,7 @@ import type { FailoverOptions } from '@switchmaster/core/internal';
 import * as client from '@redis/client';
 import * as redis from 'redis';
 import { expectTypeOf, test } from 'vitest';
-import { createClient, createClientPool, createSentinel, type Using } from '../src/index.ts';
+import { createClient, createClientPool, createSentinel } from '../src/index.ts';
 import {
   createClient as createPlainClient,
   createClientPool as createPlainPool,
@@ -95,8 +95,6 @@ test('rejects options that set an address', () => {
 test('createSentinel() has the methods of a sentinel object and of a client', async () => {
   const sentinel = await createSentinel({ name: 'mymaster', sentinelRootNodes: [], durable: {} }).connect();
   expectTypeOf(sentinel).toExtend<redis.RedisClientType>();
-  // oxlint-disable-next-line typescript/no-deprecated
-  expectTypeOf(sentinel).toExtend<Using<redis.RedisClientType>>();
   expectTypeOf(sentinel.use((lease) => lease.get('key'))).toEqualTypeOf(redis.createClient().get('key'));
   expectTypeOf(sentinel.sendCommand<string>(true, ['GET', 'key'])).resolves.toBeString();
   expectTypeOf(sentinel.sendCommand<string>(['GET', 'key'])).resolves.toBeString();

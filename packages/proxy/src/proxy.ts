@@ -27,8 +27,6 @@ export interface Proxy extends AsyncDisposable {
   /** Live counters and gauges. {@link CreatedProxy} has their exact type. */
   // oxlint-disable-next-line typescript/no-explicit-any -- Released programs both read it, and omit it in mocks.
   readonly stats?: any;
-  /** @deprecated Use `stats`. */
-  readonly figures: Readonly<ProxyStats>;
   /** Stops accepting clients, and closes each one as soon as it has its replies. */
   close(options?: CloseOptions): Promise<void>;
 }
@@ -102,7 +100,6 @@ export async function createProxy(
     replicas: replicas && boundAddress(replicas.server),
     status: health?.address,
     stats,
-    figures: stats,
     setSecureContext,
     close,
     [Symbol.asyncDispose]: close,

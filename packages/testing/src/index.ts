@@ -56,4 +56,3 @@ export {
   type WriterStats,
   type WriterOptions,
 } from './writer.ts';
-export * from './compat/main.ts';

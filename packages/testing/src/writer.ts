@@ -52,8 +52,6 @@ export type ReadMany = (keys: readonly string[]) => Promise<readonly (string | n
 export interface StopOptions {
   /** How long to wait for the writes in flight, in milliseconds. Default: 20000. */
   readonly timeoutMs?: number | undefined;
-  /** @deprecated Use `timeoutMs`. */
-  readonly patienceMs?: number | undefined;
 }
 
 interface Acknowledgement {
@@ -151,8 +149,7 @@ export class Writer {
     const wasWriting = this.#timer !== undefined;
     clearInterval(this.#timer);
     this.#timer = undefined;
-    // oxlint-disable-next-line typescript/no-deprecated
-    const timeoutMs = options.timeoutMs ?? options.patienceMs ?? 20_000;
+    const timeoutMs = options.timeoutMs ?? 20_000;
     const deadline = performance.now() + timeoutMs;
     while (this.#pending > 0 && performance.now() < deadline)
       await new Promise((resolve) => setTimeout(resolve, 5));

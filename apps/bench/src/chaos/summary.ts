@@ -23,8 +23,6 @@ export interface ClientSummary {
    * event-loop stall.
    */
   lostDuringStall: number;
-  /** The same as {@link lostDuringStall}, for programs that read this key of the `--json` output. */
-  lostStandingStill: number;
   /**
    * Acknowledged writes lost when the master was killed, frozen or isolated. Expected, since replication is
    * asynchronous.
@@ -48,7 +46,6 @@ export function summarize(seed: number, outcomes: readonly EpisodeResult[]): Sum
         acknowledged: 0,
         lostWithoutCrash: 0,
         lostDuringStall: 0,
-        lostStandingStill: 0,
         lostInCrashes: 0,
         failed: 0,
         hung: 0,
@@ -56,7 +53,6 @@ export function summarize(seed: number, outcomes: readonly EpisodeResult[]): Sum
       });
       sum.acknowledged += stats.acked;
       sum[plan.mayLose ? 'lostInCrashes' : lossKey] += stats.lost;
-      sum.lostStandingStill = sum.lostDuringStall;
       sum.failed += stats.failed;
       sum.hung += stats.hung;
       sum.longestGapMs = Math.max(sum.longestGapMs, stats.longestGapMs);

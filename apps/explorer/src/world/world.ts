@@ -13,7 +13,7 @@ export const replicaLagMs = 50;
 
 /** After the first event of a failover, the engine records replication offsets around its writes. */
 function expectPromotionUntil(time: number): void {
-  const lag: unknown = Reflect.get(globalThis, Symbol.for('switchmaster.news'));
+  const lag: unknown = Reflect.get(globalThis, Symbol.for('switchmaster.event-loop-lag'));
   if (lag) Reflect.set(lag, 'alertUntil', time);
 }
 

@@ -69,16 +69,6 @@ export class ScanCursors {
     const totalRestarts = tag === this.#tag ? restarts : restarts + 1;
     return `${this.#tag * endOfRestarts + totalRestarts * endOfCursor + cursor}`;
   }
-
-  /** @deprecated Use {@link toServer}. */
-  toSend(cursor: string): string {
-    return this.toServer(cursor);
-  }
-
-  /** @deprecated Use {@link toClient}. */
-  toReturn(next: string, previous: string): string {
-    return this.toClient(next, previous);
-  }
 }
 
 /** `0` starts and ends a scan, so it is never tagged. */

@@ -6,7 +6,6 @@ interface HoldSchedule {
   nextAt: number;
 }
 
-// Other versions of core in the same process use this key too.
 const schedule = shared('planned-holds', (): HoldSchedule => ({ holds: new Map(), nextAt: Infinity }));
 
 /** Schedules `hold` to be called by the first {@link applyDueHolds} at or after `at`. `Infinity` cancels it. */

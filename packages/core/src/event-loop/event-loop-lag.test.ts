@@ -1,8 +1,5 @@
-import { stat } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { now } from '../clock.ts';
-import { registerDeferredWriter } from '../compat/deferred-writers.ts';
-import { scheduleHold } from './due-holds.ts';
 import {
   afterNextPoll,
   expectPromotion,
@@ -31,25 +28,6 @@ async function untilNoPromotionExpected(): Promise<void> {
     stall(30);
   } while (isLagging());
 }
-
-test('a hold that becomes due during a stall starts before a deferred writer writes', async () => {
-  const stopMonitoring = monitorEventLoop();
-  await untilNotLagging();
-  const unregister = registerDeferredWriter({ pause() {}, resume() {} });
-  const order: string[] = [];
-  scheduleHold(() => void order.push('held'), now() + 20);
-  const written = new Promise<void>((resolve) => {
-    setImmediate(() => {
-      order.push('written');
-      resolve();
-    });
-  });
-  stall(30);
-  await written;
-  unregister();
-  stopMonitoring();
-  expect(order).toEqual(['held', 'written']);
-});
 
 test('detects a stall after many short iterations, and its end', async () => {
   const stopMonitoring = monitorEventLoop();
@@ -100,32 +78,6 @@ test('idle time does not count as lag', async () => {
   const stopMonitoring = monitorEventLoop();
   const sleep = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 100));
   await expect.poll(() => sleep().then(isLagging)).toBe(false);
-  stopMonitoring();
-});
-
-test('deferred writers are paused after a stall, and not again before they have written', async () => {
-  const stopMonitoring = monitorEventLoop();
-  await untilNoPromotionExpected();
-  const order: string[] = [];
-  const unregister = registerDeferredWriter({
-    pause: () => void order.push('pause'),
-    resume() {
-      order.push('resume');
-      // node-redis writes in an immediate.
-      setImmediate(() => order.push('written'));
-    },
-  });
-  // Stalls in the poll phase, so that sentinel events may still be unread at the end of the iteration.
-  const stallInPollPhase = (): Promise<void> =>
-    new Promise((resolve) => {
-      stat('.', () => {
-        stall(100);
-        setImmediate(resolve);
-      });
-    });
-  while (!order.includes('written')) await stallInPollPhase();
-  expect(order.slice(0, 3)).toEqual(['pause', 'resume', 'written']);
-  unregister();
   stopMonitoring();
 });
 

@@ -1,20 +1,18 @@
 import { performance } from 'node:perf_hooks';
 import { after, now, wait } from '../clock.ts';
-import { checkDeferredWriters } from '../compat/deferred-writers.ts';
+import { shared } from '../cross-copy.ts';
 import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
 import { applyDueHolds } from './due-holds.ts';
 import {
   advancePollClock,
   busyMsSincePoll,
   followPollClock,
-  lastPoll,
   markNow,
   notePollAfter,
   polledThrough,
   recentMs,
   refreshPollClock,
 } from './poll-clock.ts';
-import { publishPoll, sharedLag, sharedPause } from './shared-lag.ts';
 import { noteTimer, sampleStalls, stopSamplingStalls } from './stalls.ts';
 
 /*
@@ -27,17 +25,17 @@ const maxLagMs = { usual: 90, duringFailover: 25 } as const;
 
 const pauseMs = 2 * recentMs;
 
-/** `publishing`: this copy of the package also serves the other copies. */
-let monitor: 'stopped' | 'running' | 'publishing' = 'stopped';
+/** How many resolvers exist, and until which `performance.now()` a promotion is expected. */
+const sharedLag = shared('event-loop-lag', () => ({ watchers: 0, alertUntil: -Infinity }));
+
+let isSampling = false;
 let endPause: (() => void) | undefined;
 
 /** Advances the poll clock until the returned function is called. Does not wake an idle process. */
 export function monitorEventLoop(): () => void {
   sharedLag.watchers++;
-  if (monitor === 'stopped') {
-    monitor = sharedLag.isWatching ? 'running' : 'publishing';
-    sharedLag.isWatching = true;
-    if (monitor === 'publishing') publishPoll(markNow());
+  if (!isSampling) {
+    isSampling = true;
     advancePollClock(() => advancePollClock(sample));
   }
   return () => {
@@ -45,22 +43,17 @@ export function monitorEventLoop(): () => void {
   };
 }
 
-/** Runs in the check phase, before the deferred writers, because it was scheduled first. */
+/** Runs in the check phase. */
 function sample(): void {
-  const isPublishing = monitor === 'publishing';
-  if (isPublishing) publishPoll(lastPoll());
   if (sharedLag.watchers === 0) {
-    if (isPublishing) sharedLag.isWatching = false;
-    monitor = 'stopped';
+    isSampling = false;
     return stopSamplingStalls();
   }
   sampleStalls();
-  const hasWriters = isPublishing && sharedLag.lateWriters.size > 0;
-  if (!hasWriters && now() - polledThrough() < recentMs && !isPromotionExpected()) return pause();
+  if (now() - polledThrough() < recentMs && !isPromotionExpected()) return pause();
   followPollClock(sample);
   applyDueHolds();
   if (needsTimedRead(msSinceLastPoll(), isPromotionExpected())) after(1, () => notePollAfter(markNow()));
-  if (isPublishing) checkDeferredWriters(mustWait, afterNextPoll);
 }
 
 /** Sampling on every iteration would add 17% to an unpipelined command. */
@@ -74,10 +67,8 @@ function pause(): void {
   endPause = (): void => {
     cancel();
     endPause = undefined;
-    if (monitor === 'publishing') sharedPause.end = undefined;
     followPollClock(sample);
   };
-  if (monitor === 'publishing') sharedPause.end = endPause;
 }
 
 /**
@@ -93,7 +84,6 @@ export function needsTimedRead(iterationMs: number, mayPromote: boolean): boolea
 export function expectPromotion(): void {
   sharedLag.alertUntil = performance.now() + maxTimeToPromotionMs;
   endPause?.();
-  sharedPause.end?.();
   refreshPollClock(maxTimeToPromotionMs);
 }
 
@@ -110,7 +100,7 @@ export function maxEventAgeMs(): number {
 
 /** How long the process has been busy without polling. 0 while there is no resolver. */
 export function msSinceLastPoll(): number {
-  return sharedLag.isWatching ? busyMsSincePoll() : 0;
+  return sharedLag.watchers > 0 ? busyMsSincePoll() : 0;
 }
 
 /** Whether unread sentinel events may be too old to write without reading them first. */

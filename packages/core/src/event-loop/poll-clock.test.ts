@@ -10,7 +10,6 @@ import {
   busyMsSincePoll,
   followPollClock,
   keepPollClockRecent,
-  lastPoll,
   markYield,
   notePollAfter,
   polledThrough,
@@ -44,7 +43,7 @@ test('a poll that is known to have begun counts from the next check phase, and a
   notePollAfter({ at: start - 1000, idleMs: 0 });
   expect(polledThrough()).toBeLessThan(start);
   await advance();
-  expect([polledThrough(), lastPoll().at]).toEqual([start, start]);
+  expect(polledThrough()).toBe(start);
 });
 
 test.each([

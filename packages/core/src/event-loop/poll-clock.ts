@@ -34,10 +34,6 @@ export function markNow(): PollMark {
   return { at: now(), idleMs: performance.nodeTiming.idleTime || 0 };
 }
 
-export function lastPoll(): PollMark {
-  return processed;
-}
-
 /** Everything that had arrived on any socket by this moment has been processed. */
 export function polledThrough(): number {
   return processed.at;

@@ -145,8 +145,7 @@ export class CallQueue<Client> {
 
   #send(call: Call<Client>, handle: ReadyHandle<Client>): void {
     const repliesBefore = handle.replies;
-    // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option name.
-    const sentAt = (call.options.blocking ?? call.options.isWaiting) ? undefined : now();
+    const sentAt = call.options.blocking ? undefined : now();
     const onResult = (result: unknown): void => {
       handle.replyReceived(sentAt);
       this.#deliver(call, handle, result);

@@ -91,17 +91,12 @@ export function createClientFactory<Client>(
 function settingsOf<Client>(options: ClientFactoryOptions<Client>): FactorySettings<Client> {
   const create = (options as { readonly create?: unknown } | undefined)?.create;
   if (typeof create !== 'function') throw invalid('create', 'a function', kindOf(create));
-  // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option names.
-  const { diagnose, mostPending, patienceMs } = options;
-  const masterTimeoutMs = Math.min(
-    options.masterTimeoutMs ?? patienceMs ?? defaultMasterTimeoutMs,
-    maxTimeoutMs,
-  );
+  const masterTimeoutMs = Math.min(options.masterTimeoutMs ?? defaultMasterTimeoutMs, maxTimeoutMs);
   return {
     create: options.create,
     close: (client) => options.close(client),
-    classifyError: options.classifyError ?? diagnose ?? (() => undefined),
-    maxPending: options.maxPending ?? mostPending ?? Infinity,
+    classifyError: options.classifyError ?? (() => undefined),
+    maxPending: options.maxPending ?? Infinity,
     masterTimeoutMs,
     resultTimeoutMs: Math.max(masterTimeoutMs, minResultTimeoutMs),
   };

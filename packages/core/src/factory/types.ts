@@ -26,12 +26,6 @@ export interface ClientFactoryOptions<Client> {
   readonly maxPending?: number | undefined;
   /** How long a {@link ClientFactory.run} call waits for a master, in milliseconds. Default: 10,000. */
   readonly masterTimeoutMs?: number | undefined;
-  /** @deprecated Use `classifyError`. */
-  readonly diagnose?: ((error: unknown) => CallFailure | undefined) | undefined;
-  /** @deprecated Use `maxPending`. */
-  readonly mostPending?: number | undefined;
-  /** @deprecated Use `masterTimeoutMs`. */
-  readonly patienceMs?: number | undefined;
 }
 
 /** The options with their defaults applied. */
@@ -66,8 +60,6 @@ export interface RunOptions {
   readonly repeat?: 'never' | 'refused' | 'moved' | 'lost' | undefined;
   /** Set this for blocking calls such as `BLPOP`, so that their duration does not count as latency. Default: `false`. */
   readonly blocking?: boolean | undefined;
-  /** @deprecated Use `blocking`. */
-  readonly isWaiting?: boolean | undefined;
 }
 
 /**

@@ -24,10 +24,6 @@ export interface Attempt {
   readonly timeoutMs?: number | undefined;
   /** Called while no sentinel reports a master, each time the reason changes. The attempt keeps waiting. */
   readonly onWaiting?: ((reason: SwitchmasterError) => void) | undefined;
-  /** @deprecated Use `timeoutMs`. */
-  readonly silentMs?: number | undefined;
-  /** @deprecated Use `onWaiting`. */
-  readonly waits?: ((reason: SwitchmasterError) => void) | undefined;
 }
 
 export interface DialRequest {
@@ -76,8 +72,7 @@ export async function connect(
 async function attempt(
   context: DialContext,
   request: DialRequest,
-  // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option names.
-  { silentMs, waits, timeoutMs = silentMs, onWaiting = waits }: Attempt,
+  { timeoutMs, onWaiting }: Attempt,
   callSignal: AbortSignal,
 ): Promise<DialSuccess> {
   const timeout = new AbortController();

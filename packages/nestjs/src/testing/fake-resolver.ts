@@ -172,11 +172,6 @@ export class FakeResolver implements Resolver {
     this.#change(topology);
   }
 
-  /** @deprecated Use {@link setTopology}. */
-  know(topology: Partial<TopologySnapshot>): void {
-    this.setTopology(topology);
-  }
-
   diagnose(): SwitchmasterError | undefined {
     if (this.#isClosed) return this.#closedError();
     const { master, verified, phase } = this.#topology;

@@ -40,8 +40,6 @@ export type SentinelClient<Client> = {
    * gets at least the `connectTimeout` of the nodes.
    */
   connect<Self>(this: Self): Promise<Self>;
-  /** With this signature, an ordinary client can stand in for the sentinel object in a test. */
-  connect(): Promise<Client>;
 } & Client &
   SentinelCommands &
   SentinelMethods<Client>;

@@ -39,11 +39,6 @@ export abstract class Member {
     this.#tls = tls;
   }
 
-  /** @deprecated Use `addresses`. */
-  get place(): MemberAddresses {
-    return this.addresses;
-  }
-
   /** The process ID, or `undefined` while it is stopped. */
   get pid(): number | undefined {
     return this.process.pid;

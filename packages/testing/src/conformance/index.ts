@@ -30,7 +30,6 @@ export type {
   RotatingClient,
 } from './types.ts';
 export type { Addressing, ClusterOptions, ClusterTls } from '../index.ts';
-export type * from '../compat/conformance.ts';
 
 const groups: Readonly<Record<string, readonly Scenario[]>> = {
   'planned failovers': planned,

@@ -81,8 +81,8 @@ export class ScenarioRun {
       stallMs: 8,
       during: 'failover',
       shouldRetry: (error) => error instanceof RejectedWrites,
-      onRetry: (_, stoodStillMs) =>
-        options.report?.({ harness: harness.name, scenario: scenario.title, stoodStillMs }),
+      onRetry: (_, stalledMs) =>
+        options.report?.({ harness: harness.name, scenario: scenario.title, stalledMs }),
     });
   }
 

@@ -108,7 +108,7 @@ export interface ConformanceStats extends Partial<WriterStats> {
   /** From sending the first command to its reply, in milliseconds. */
   readonly firstCommandMs?: number;
   /** The longest event-loop stall in milliseconds, if the scenario is retried because the stall made writes fail. */
-  readonly stoodStillMs?: number;
+  readonly stalledMs?: number;
   /** From the promotion of the new master to the first acknowledged write, in milliseconds. */
   readonly resumedAfterMs?: number | undefined;
 }

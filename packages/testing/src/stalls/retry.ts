@@ -53,9 +53,7 @@ export async function retryOnStall<T>(run: () => Promise<T>, options: RetryOnSta
       const stalledMs = Math.round(monitor.stop());
       if (stalledMs < stallMs || !shouldRetry(error) || --triesLeft === 0) throw error;
       onRetry?.(error, stalledMs);
-      const retry: StallRetry = { error, stalledMs };
-      // Subscribers written against earlier releases read `stoodStillMs`.
-      retries.publish({ ...retry, stoodStillMs: stalledMs });
+      retries.publish({ error, stalledMs } satisfies StallRetry);
     } finally {
       monitor.stop();
     }

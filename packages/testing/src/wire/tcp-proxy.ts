@@ -127,11 +127,6 @@ export class TcpProxy implements AsyncDisposable {
     for (const connection of this.#connections) if (which(connection.source)) connection.blackholeExisting();
   }
 
-  /** @deprecated Use {@link blackholeExisting}. */
-  strand(which?: (source: string) => boolean): void {
-    this.blackholeExisting(which);
-  }
-
   /** Applies the mode to each connection, since the mode may depend on the connection's source. */
   async refresh(): Promise<void> {
     for (const connection of this.#connections) connection.apply(this.modeOf(connection.source));
