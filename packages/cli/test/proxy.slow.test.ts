@@ -107,7 +107,10 @@ describe('proxy', () => {
     expect([await before.command('PING'), await after.command('PING')]).toEqual(['PONG', 'PONG']);
   });
 
-  test('moves at the announcement with --switch-on', async () => {
+  test.each([
+    ['announcement', []],
+    ['promotion', ['--switch-on', 'promotion']],
+  ])('moves at the %s with the flags %j', async (reason, switchFlags) => {
     await using own = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
     await own.settled();
     const stop = new AbortController();
@@ -116,10 +119,10 @@ describe('proxy', () => {
       if (text.includes('"type":"switch"')) failover ??= own.failover();
       if (/"reason":"(promotion|announcement)"/.test(text)) stop.abort();
     };
-    const flags = ['--listen', '0', '--json', '--switch-on', 'announcement'];
+    const flags = ['--listen', '0', '--json', ...switchFlags];
     const { stdout } = await cli(['proxy', ...flags, ...flagsOf(own)], { signal: stop.signal, onOutput });
     await failover;
-    expect(stdout).toContain('"reason":"announcement"');
+    expect(stdout).toContain(`"reason":"${reason}"`);
   });
 
   test('logs the writes that a failover lost', async () => {
@@ -160,7 +163,7 @@ describe('proxy', () => {
   test.each([
     [['--listen', 'here:there'], '--listen: expected a port, host:port or the path of a Unix socket'],
     [['--listen-cert', 'cert.pem'], 'expected --listen-cert and --listen-key together'],
-    [['--switch-on', 'never'], 'Allowed choices are promotion, announcement'],
+    [['--switch-on', 'never'], 'Allowed choices are announcement, promotion'],
     [['--socket-mode', '999'], 'Expected three octal digits'],
     [['--socket-mode', '660'], '--socket-mode needs the path of a Unix socket in --listen'],
     [['--durable', 'most'], 'Expected a whole number greater than 0, or "all".'],

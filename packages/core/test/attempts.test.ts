@@ -126,7 +126,7 @@ describe('a fail-fast connection attempt', () => {
     await held;
     using moving = attempt(resolver);
     await fakes.master.close();
-    fakes.promote(at(fakes.sentinels, 0), fakes.replica);
+    fakes.complete(at(fakes.sentinels, 0), fakes.replica);
     expect(await moving.end).toBe(formatAddress(fakes.replica));
   });
 

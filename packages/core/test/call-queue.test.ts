@@ -68,7 +68,7 @@ async function hold({ fakes, resolver }: Fixture): Promise<void> {
 }
 
 function promote({ fakes }: Fixture): void {
-  fakes.promote(at(fakes.sentinels, 0), fakes.replica);
+  fakes.complete(at(fakes.sentinels, 0), fakes.replica);
 }
 
 const timeOut = (): Promise<never> =>

@@ -106,7 +106,7 @@ describe('a client factory', () => {
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(fixture.resolver.topology.phase).toBe('holding'));
     expect(created).toHaveLength(1);
-    fakes.promote(at(fakes.sentinels, 0), fakes.replica);
+    fakes.complete(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(created).toHaveLength(2));
     expect(await clients.get(within(20_000))).toBe(created[1]);
     expect(created[1]).toEqual({ address: addressOnly(fakes.replica), closed: false });
@@ -184,7 +184,7 @@ describe('a client factory', () => {
     await expect(clients.get(within(20))).rejects.toThrow(
       'traffic is held because a failover is in progress',
     );
-    fakes.promote(at(fakes.sentinels, 0), fakes.replica);
+    fakes.complete(at(fakes.sentinels, 0), fakes.replica);
     expect((await clients.get(within(20_000))).address).toEqual(addressOnly(fakes.replica));
   });
 
@@ -285,7 +285,7 @@ describe('a client factory', () => {
     await eventually(() => expect(resolver.topology.phase).toBe('holding'));
     const waiting = clients.get(within(20_000));
     await clients.close();
-    fakes.promote(at(fakes.sentinels, 0), fakes.replica);
+    fakes.complete(at(fakes.sentinels, 0), fakes.replica);
     await expect(waiting).rejects.toMatchObject({ code: 'CLOSED' });
     expect(created).toMatchObject([{ closed: true }]);
   });

@@ -119,7 +119,7 @@ describe('close()', () => {
 
   it.each(Object.keys(idleStates))('leaks nothing while %s', async (state) => {
     await using fakes = await startFakes();
-    const resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
+    const resolver = fastResolver({ sentinels: fakes.addresses, switchOn: 'promotion', ...fastTimeouts });
     await resolver.master(within(20_000));
     await idleStates[state]?.(fakes, resolver);
     await resolver.close();

@@ -34,13 +34,13 @@ function closing(sockets: Socket[]): Disposable & { readonly sockets: Socket[] }
   return { sockets, [Symbol.dispose]: () => sockets.forEach((socket) => socket.destroy()) };
 }
 
-const longTimeouts = { commandTimeoutMs: 20_000, hold: { timeoutMs: 20_000 } };
+const earlyMove = { switchOn: 'promotion', commandTimeoutMs: 20_000, hold: { timeoutMs: 20_000 } } as const;
 
 // The early move and its connections expire, so a stall can leave a client without one.
 it('a client gets a connection that was opened before the move, and an unused one is closed', () =>
   retryOnStall(async () => {
     await using fakes = await startFakes();
-    await using resolver = fastResolver({ sentinels: fakes.addresses, ...longTimeouts });
+    await using resolver = fastResolver({ sentinels: fakes.addresses, ...earlyMove });
     using _ = await connectTwoClients(resolver);
     await promoteSlowly(fakes, resolver);
     const { accepted } = fakes.replica;
@@ -56,7 +56,7 @@ it('a client gets a connection that was opened before the move, and an unused on
 it('closing the resolver closes the connections that it opened for clients', () =>
   retryOnStall(async () => {
     await using fakes = await startFakes();
-    await using resolver = fastResolver({ sentinels: fakes.addresses, ...longTimeouts });
+    await using resolver = fastResolver({ sentinels: fakes.addresses, ...earlyMove });
     using _ = await connectTwoClients(resolver);
     await promoteSlowly(fakes, resolver);
     await resolver.close();
@@ -70,7 +70,11 @@ it('ROLE is sent without waiting for the reply to AUTH', async () => {
     (socket) => void socket.on('data', (data) => (received += String(data))),
   );
   for (const sentinel of fakes.sentinels) sentinel.master = { host: silent.host, port: silent.port };
-  await using resolver = fastResolver({ sentinels: fakes.addresses, node: { password: 'secret' } });
+  await using resolver = fastResolver({
+    sentinels: fakes.addresses,
+    switchOn: 'promotion',
+    node: { password: 'secret' },
+  });
   await eventually(() => expect(received).toMatch(/AUTH[^]*ROLE/));
   expect(resolver.topology.phase).toBe('discovering');
 });
@@ -78,7 +82,7 @@ it('ROLE is sent without waiting for the reply to AUTH', async () => {
 it('a report from before the promotion that arrives after it does not replace the connections', () =>
   retryOnStall(async () => {
     await using fakes = await startFakes();
-    await using resolver = fastResolver({ sentinels: fakes.addresses, ...longTimeouts });
+    await using resolver = fastResolver({ sentinels: fakes.addresses, ...earlyMove });
     using _ = await connectTwoClients(resolver);
     await promoteSlowly(fakes, resolver);
     const { accepted } = fakes.replica;

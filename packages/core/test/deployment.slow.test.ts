@@ -69,7 +69,7 @@ describe('a failover is followed', () => {
       await cluster.failover();
       const master = await cluster.masterAfter(old);
       expect.soft(await write(resolver, 'after')).toBe(master.address);
-      expect(calls).toEqual(['hold failover', `move ${master.address} promotion`]);
+      expect(calls).toEqual(['hold failover', `move ${master.address} announcement`]);
     }));
 
   it('only by the resolver of that name, when connections are shared', async () => {
@@ -228,7 +228,7 @@ it('writes wait until a new master has the replicas that it requires', () =>
       expect(master).not.toBe(old.address);
       expect(calls).toEqual([
         'hold failover',
-        `move ${master} promotion`,
+        `move ${master} announcement`,
         'hold few-replicas',
         'release confirmed',
       ]);

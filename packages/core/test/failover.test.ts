@@ -48,11 +48,11 @@ async function count(resolver: Resolver, isOver: () => boolean): Promise<void> {
 
 // Losses are soft assertions, which fail a test even if a retry passes. Only timing may be retried.
 describe('a failover', () => {
-  it('that is planned causes a hold, then a move before any sentinel announces it', () =>
+  it("that is planned causes a hold, and with switchOn: 'promotion' a move before any sentinel announces it", () =>
     retryOnStall(async () => {
       await using cluster = await startCluster();
       await using observer = await cluster.observe();
-      await using resolver = resolverOf(cluster);
+      await using resolver = resolverOf(cluster, { switchOn: 'promotion' });
       const recorder = new Recorder(resolver);
       const clients = createClientFactory(resolver, {
         create: (address) => ({ address: formatAddress(address), closed: false }),

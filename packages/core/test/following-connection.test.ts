@@ -66,7 +66,7 @@ describe('FollowingConnection', () => {
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(calls).toEqual(['hold']));
     expect(connection.isHeld).toBe(true);
-    fakes.promote(at(fakes.sentinels, 0), fakes.replica);
+    fakes.complete(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(calls).toEqual(['hold', `reconnect to ${name(fakes.replica)}`]));
     expect(connection.isHeld).toBe(false);
     socket.destroy();
@@ -91,7 +91,7 @@ describe('FollowingConnection', () => {
     await eventually(() => expect(calls).toEqual(['hold']));
     let socket: Socket | undefined;
     const opening = open(fixture).then((opened) => (socket = opened));
-    fakes.promote(at(fakes.sentinels, 0), fakes.replica);
+    fakes.complete(at(fakes.sentinels, 0), fakes.replica);
     await opening;
     expect(connection.address).toMatchObject({ port: fakes.replica.port });
     socket?.destroy();

@@ -55,10 +55,10 @@ async function createFixture(
 }
 
 describe('a planned failover', () => {
-  it('causes a hold, then a move as soon as the candidate reports the role master', () =>
+  it("with switchOn: 'promotion' causes a hold, then a move as soon as the candidate reports the role master", () =>
     retryOnStall(
       async () => {
-        await using fixture = await createFixture();
+        await using fixture = await createFixture({ switchOn: 'promotion' });
         const { resolver, calls, events, master, replica } = fixture;
         const leader = at(fixture.sentinels, 0);
         fixture.select(leader, replica);
@@ -88,7 +88,7 @@ describe('a planned failover', () => {
     ));
 
   it('reports its phases in the switch event', async () => {
-    await using fixture = await createFixture();
+    await using fixture = await createFixture({ switchOn: 'promotion' });
     const { calls, events, replica } = fixture;
     fixture.select(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(1));
@@ -113,7 +113,7 @@ describe('a planned failover', () => {
       'traffic is held because a failover is in progress',
     );
     const waiting = Promise.all([resolver.master(within(20_000)), resolver.connect(within(20_000))]);
-    fixture.promote(at(fixture.sentinels, 0), replica);
+    fixture.complete(at(fixture.sentinels, 0), replica);
     const [address, socket] = await waiting;
     expect(address).toEqual(addressOnly(replica));
     expect(addressOf(socket)).toEqual(addressOnly(replica));
@@ -122,7 +122,7 @@ describe('a planned failover', () => {
   });
 
   it('back to a former master that some sentinels have not seen demoted moves at the announcement', async () => {
-    await using fixture = await createFixture();
+    await using fixture = await createFixture({ switchOn: 'promotion' });
     const { calls, replica, sentinels } = fixture;
     for (const fake of sentinels.slice(1)) {
       const group = fake.group('mymaster');
@@ -169,7 +169,7 @@ describe('a planned failover', () => {
     expect(events.release[0]?.heldMs).toBeGreaterThanOrEqual(150);
   });
 
-  it('causes no hold with hold: false', async () => {
+  it('causes no hold with hold: false, and then moves at the promotion', async () => {
     await using fixture = await createFixture({ hold: false });
     const { calls, replica } = fixture;
     fixture.select(at(fixture.sentinels, 0), replica);
@@ -177,8 +177,8 @@ describe('a planned failover', () => {
     await eventually(() => expect(calls).toEqual([`move ${formatAddress(replica)} promotion`]));
   });
 
-  it("moves at the announcement with switchOn: 'announcement'", async () => {
-    await using fixture = await createFixture({ switchOn: 'announcement' });
+  it('moves at the announcement by default', async () => {
+    await using fixture = await createFixture();
     const { resolver, calls, replica } = fixture;
     fixture.select(at(fixture.sentinels, 0), replica);
     fixture.promote(at(fixture.sentinels, 0), replica);
@@ -218,7 +218,7 @@ describe('a planned failover', () => {
 
 describe('a move at the promotion', () => {
   it('is held again if the leader is lost, until the other sentinels agree', async () => {
-    await using fixture = await createFixture();
+    await using fixture = await createFixture({ switchOn: 'promotion' });
     const { calls, replica } = fixture;
     fixture.select(at(fixture.sentinels, 0), replica);
     fixture.promote(at(fixture.sentinels, 0), replica);
@@ -231,7 +231,7 @@ describe('a move at the promotion', () => {
   });
 
   it('is undone if the announcement is overdue and the other sentinels still report the old master', async () => {
-    await using fixture = await createFixture();
+    await using fixture = await createFixture({ switchOn: 'promotion' });
     const { calls, master, replica } = fixture;
     fixture.select(at(fixture.sentinels, 0), replica);
     fixture.promote(at(fixture.sentinels, 0), replica);
@@ -398,9 +398,9 @@ describe('followers', () => {
     expect(late.calls).toEqual([]);
     await Promise.resolve();
     expect(late.calls).toEqual(['hold failover']);
-    fixture.promote(at(fixture.sentinels, 0), replica);
+    fixture.complete(at(fixture.sentinels, 0), replica);
     await eventually(() =>
-      expect(late.calls).toEqual(['hold failover', `move ${formatAddress(replica)} promotion`]),
+      expect(late.calls).toEqual(['hold failover', `move ${formatAddress(replica)} announcement`]),
     );
   });
 
@@ -421,7 +421,7 @@ describe('followers', () => {
     const late = new Recorder(resolver);
     await Promise.resolve();
     fixture.select(at(fixture.sentinels, 0), replica);
-    fixture.promote(at(fixture.sentinels, 0), replica);
+    fixture.complete(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(late.calls).toHaveLength(2));
     expect(events.error.map(({ message }) => message)).toEqual(['boom', 'boom again']);
     expect(events.error[0]).toMatchObject({ name: 'SwitchmasterError', cause: boom });
@@ -441,7 +441,7 @@ describe('followers', () => {
     });
     await Promise.resolve();
     fixture.select(at(fixture.sentinels, 0), replica);
-    fixture.promote(at(fixture.sentinels, 0), replica);
+    fixture.complete(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(2));
     expect(heard).toEqual(['hold']);
   });
@@ -483,7 +483,7 @@ describe('followers', () => {
     });
     await Promise.resolve();
     fixture.select(at(fixture.sentinels, 0), replica);
-    fixture.promote(at(fixture.sentinels, 0), replica);
+    fixture.complete(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(seen).toEqual(['holding', addressOnly(replica), addressOnly(replica)]));
   });
 });
@@ -643,7 +643,7 @@ describe('observers', () => {
     undoHold();
     resolver.off('switch', onSwitch);
     fixture.select(at(fixture.sentinels, 0), replica);
-    fixture.promote(at(fixture.sentinels, 0), replica);
+    fixture.complete(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(2));
     expect(heard).toEqual([]);
   });

@@ -96,7 +96,7 @@ describe('the examples', () => {
         expect(calls).toEqual([
           ...(endedEarlyHold ? ['hold failover', 'release confirmed'] : []),
           'hold failover',
-          `move ${master.address} promotion`,
+          `move ${master.address} announcement`,
         ]);
         await writer.more(500);
         await writer.stop();

@@ -293,10 +293,11 @@ describe('sentinel discovery', () => {
     );
     fakes.select(at(fresh, 0), fakes.replica);
     fakes.promote(at(fresh, 0), fakes.replica);
-    await eventually(() =>
-      expect(calls).toEqual(['hold failover', `move ${formatAddress(fakes.replica)} promotion`]),
-    );
+    await eventually(() => expect(calls).toEqual(['hold failover']));
     fakes.announce(fakes.replica, fresh);
+    await eventually(() =>
+      expect(calls).toEqual(['hold failover', `move ${formatAddress(fakes.replica)} announcement`]),
+    );
     await eventually(() => expect(resolver.topology).toMatchObject({ phase: 'following', configEpoch: 2 }));
     expect(events.minority).toEqual([]);
     await Promise.all(fresh.map((one) => one.close()));

@@ -61,9 +61,9 @@ describe('resolvers with the same set, name and settings', () => {
     await Promise.all(members.map(({ resolver }) => resolver.master(within(20_000))));
     expect(monitorConnections(fakes)).toBe(1);
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
-    fakes.promote(at(fakes.sentinels, 0), fakes.replica);
+    fakes.complete(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(at(members, 0).calls).toHaveLength(2));
-    const move = `move ${formatAddress(fakes.replica)} promotion`;
+    const move = `move ${formatAddress(fakes.replica)} announcement`;
     expect(members.map(({ calls }) => calls)).toEqual(members.map(() => ['hold failover', move]));
     expect(new Set(members.map(({ events }) => at(events.switch, -1))).size).toBe(1);
     expect(new Set(members.map(({ resolver }) => resolver.topology)).size).toBe(1);
@@ -151,7 +151,7 @@ describe('resolvers with the same set, name and settings', () => {
       void second.resolver.close();
     });
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
-    fakes.promote(at(fakes.sentinels, 0), fakes.replica);
+    fakes.complete(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(first.calls).toHaveLength(2));
     expect(made.map(({ calls }) => at(calls, -1))).toEqual([at(first.calls, -1)]);
     expect(second.calls.filter((call) => call.startsWith('move'))).toEqual([]);
@@ -161,7 +161,7 @@ describe('resolvers with the same set, name and settings', () => {
 it('resolvers with different settings have separate monitors', async () => {
   await using createHarness = await setUp();
   const { fakes, join } = createHarness;
-  const members = [join(), join({ switchOn: 'announcement' }), join({ node: { lookup: () => {} } })];
+  const members = [join({ switchOn: 'promotion' }), join(), join({ node: { lookup: () => {} } })];
   await Promise.all(members.map(({ resolver }) => resolver.master(within(20_000))));
   expect(monitorConnections(fakes)).toBe(3);
   fakes.select(at(fakes.sentinels, 0), fakes.replica);

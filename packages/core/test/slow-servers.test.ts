@@ -220,7 +220,7 @@ describe("a client's connection", () => {
 
   it('continues the handshake of a spare connection', async () => {
     const fakes = await startTlsFakes();
-    const { relay, resolver } = await through(fakes, fakes.replica);
+    const { relay, resolver } = await through(fakes, fakes.replica, { switchOn: 'promotion' });
     const first = await resolver.connect(within(20_000));
     const leader = at(fakes.sentinels, 0);
     fakes.select(leader, fakes.replica);

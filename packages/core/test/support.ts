@@ -52,9 +52,9 @@ export function fastResolver(options: ResolverOptions): Resolver {
   return createResolver({ name: 'mymaster', ...fastIntervals, ...options });
 }
 
-/** A resolver for a real cluster, with default options. */
-export function resolverOf({ sentinels, name }: Cluster): Resolver {
-  return createResolver({ name, sentinels });
+/** A resolver for a real cluster, with the default intervals. */
+export function resolverOf({ sentinels, name }: Cluster, options: Partial<ResolverOptions> = {}): Resolver {
+  return createResolver({ name, sentinels, ...options });
 }
 
 /** Call options with a timeout. */
@@ -117,6 +117,8 @@ export interface Fakes extends AsyncDisposable {
   select(leader: FakeSentinel, to: FakeNode): void;
   /** Publishes the promotion events and promotes `to`. */
   promote(leader: FakeSentinel, to: FakeNode): void;
+  /** Promotes `to`, and lets all sentinels announce it. */
+  complete(leader: FakeSentinel, to: FakeNode): void;
   /** Publishes an abort of the failover. */
   abort(leader: FakeSentinel): void;
   /** Publishes `+switch-master`, by default from all sentinels. */
@@ -157,7 +159,7 @@ export async function startFakes(options: FakesOptions = {}): Promise<Fakes> {
       .map(({ host, port, id }) => ({ host, port, id }));
   }
   const nodes = [master, ...replicas];
-  return {
+  const fakes: Fakes = {
     nodes,
     sentinels,
     master,
@@ -174,6 +176,10 @@ export async function startFakes(options: FakesOptions = {}): Promise<Fakes> {
       leader.publishReplica('+failover-state-wait-promotion', to);
       to.promote();
     },
+    complete: (leader, to) => {
+      fakes.promote(leader, to);
+      fakes.announce(to);
+    },
     abort: (leader) => {
       const { host, port } = leader.master;
       leading(leader);
@@ -189,6 +195,7 @@ export async function startFakes(options: FakesOptions = {}): Promise<Fakes> {
       await Promise.all([...nodes, ...sentinels].map((server) => server.close()));
     },
   };
+  return fakes;
 }
 
 /** A marker that proves that the topology includes the leader's reply, not only its events. */

@@ -46,7 +46,7 @@ test.each<[string, (options: object) => unknown]>([
 
 test('one object may be both arguments, and `name` is an option of ioredis', () => {
   expectWarnings();
-  const options = { url, switchOn: 'announcement' } as const;
+  const options = { url, switchOn: 'promotion' } as const;
   const client = createRedis(options, lazy(options));
   expect(client.duplicate({ name: 'other' }).status).toBe('wait');
 });

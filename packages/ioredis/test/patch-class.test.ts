@@ -32,7 +32,7 @@ describe('the failover options', () => {
   }
 
   test.each([
-    { switchOn: 'announcement' },
+    { switchOn: 'promotion' },
     { hold: { timeoutMs: 900 } },
     { onMinority: 'hold' },
     { discoveryTimeoutMs: 900 },

@@ -340,9 +340,9 @@ describe.each([
 ])('a resolver option in %s()', (_, driver, name) => {
   test('causes a warning, unless the connection has the same value', async () => {
     expectWarnings(new RegExp(`^\`${name}\` is ignored.*Move it to the options of forRoot`));
-    const client = driver({ [name]: 700, switchOn: 'announcement' });
+    const client = driver({ [name]: 700, switchOn: 'promotion' });
     await using running = await start([
-      SwitchmasterModule.forRoot(options({ switchOn: 'announcement', client })),
+      SwitchmasterModule.forRoot(options({ switchOn: 'promotion', client })),
     ]);
     expect(await running.app.get<Redis>(getRedisToken()).ping()).toBe('PONG');
   });

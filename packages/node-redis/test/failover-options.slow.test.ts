@@ -16,11 +16,14 @@ function recordSwitchReasons(): string[] {
   return reasons;
 }
 
-test('both hooks, createSentinel() and their duplicates move at the announcement with `switchOn`', async () => {
+test.each([
+  ['announcement', {}],
+  ['promotion', { switchOn: 'promotion' }],
+])('both hooks, createSentinel() and their duplicates move at the %s with %j', async (reason, own) => {
   const cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
   onTestFinished(() => cluster.stop());
   await cluster.settled();
-  const options = { name: cluster.name, switchOn: 'announcement' };
+  const options = { name: cluster.name, ...own };
 
   class HookedRedis extends Redis {}
   patchClass(HookedRedis as never, 'ioredis', ignore);
@@ -39,6 +42,6 @@ test('both hooks, createSentinel() and their duplicates move at the announcement
 
   const reasons = recordSwitchReasons();
   await cluster.failover();
-  await eventually(() => expect(reasons).toContain('announcement'), { timeoutMs: 20_000 });
-  expect(reasons).not.toContain('promotion');
+  await eventually(() => expect(reasons).toContain(reason), { timeoutMs: 20_000 });
+  expect(new Set(reasons)).toEqual(new Set([reason]));
 });

@@ -25,7 +25,7 @@ test.each<[string, object, Deployment]>([
   ['is unset', { switchOn: undefined, node: null, url: '' }, url],
   ['is an option of the client', { db: 1 }, url],
   ['is the URL, or its name', { url, name: 'mymaster' }, url],
-  ['is the default', { switchOn: 'promotion', hold: {}, guard: false, pingIntervalMs: 500 }, url],
+  ['is the default', { switchOn: 'announcement', hold: {}, guard: false, pingIntervalMs: 500 }, url],
   ['is equal', { sentinels: ['s1'], hold: false }, { name: 'm', sentinels: ['s1'], hold: false }],
   ['is part of a group', { node: { password: 'a' } }, { url, node: { password: 'a', tls: true } }],
   ['is equal, and invalid', { hold: 5 }, { url, hold: 5 as never }],
@@ -35,7 +35,7 @@ test.each<[string, object, Deployment]>([
 
 test.each([
   ['node', { password: 'b' }, { password: 'a' }],
-  ['switchOn', 'promotion', 'announcement'],
+  ['switchOn', 'announcement', 'promotion'],
   ['hold', {}, false],
 ])('`%s`: %j is not in effect if the resolver has %j', (name, value, inResolver) => {
   expect(check({ [name]: value }, { url, [name]: inResolver })).toEqual([
@@ -44,7 +44,7 @@ test.each([
 });
 
 test('a resolver is compared by the options with which it was created', async () => {
-  const options = { name: 'mymaster', sentinels: [closedAddress], switchOn: 'announcement' } as const;
+  const options = { name: 'mymaster', sentinels: [closedAddress], switchOn: 'promotion' } as const;
   await using resolver = createResolver(options);
   expect(check({ ...options, onMinority: 'hold' }, resolver)).toEqual([
     expect.stringMatching(/^`onMinority` .*Move it to createResolver\(\)/),

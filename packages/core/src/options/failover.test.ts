@@ -1,7 +1,16 @@
 import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { describe, expect, it } from 'vitest';
 import type { GuardOptions } from '../guard/types.ts';
-import { parseGuard, pickFailoverOptions } from './failover.ts';
+import { parseFailoverOptions, parseGuard, pickFailoverOptions } from './failover.ts';
+
+it.each([
+  ['announcement', {}],
+  ['announcement', { hold: { timeoutMs: 5000 } }],
+  ['promotion', { hold: false }],
+  ['announcement', { hold: false, switchOn: 'announcement' }],
+] as const)('clients move at the %s with %j', (switchOn, options) => {
+  expect(parseFailoverOptions(options)).toMatchObject({ switchOn });
+});
 
 describe('the guard options', () => {
   it('are undefined unless the guard is enabled', () => {

@@ -16,9 +16,9 @@ const ca = Buffer.from('no certificate, and never looked at');
 it.each<[boolean, string, Partial<ResolverOptions>, Partial<ResolverOptions>]>([
   [true, 'only the required options', {}, {}],
   [true, 'different sentinels, because the key is used within one source', {}, { sentinels: ['s3'] }],
-  [true, 'explicit default values', {}, { switchOn: 'promotion', hold: {}, roleIntervalMs: 1000 }],
+  [true, 'explicit default values', {}, { switchOn: 'announcement', hold: {}, roleIntervalMs: 1000 }],
   [false, 'another name', {}, { name: 'other' }],
-  [false, 'a different switchOn', {}, { switchOn: 'announcement' }],
+  [false, 'a different switchOn', {}, { switchOn: 'promotion' }],
   [false, 'no hold', {}, { hold: false }],
   [false, 'a different onMinority', {}, { onMinority: 'hold' }],
   [false, 'a different roleIntervalMs', {}, { roleIntervalMs: 500 }],

@@ -74,7 +74,7 @@ test('accepts strings as pool sizes', () => {
 });
 
 test.each([
-  ['switchOn', 'announcement'],
+  ['switchOn', 'promotion'],
   ['hold', false],
   ['onMinority', 'hold'],
   ['discoveryTimeoutMs', 900],

@@ -69,8 +69,8 @@ export function registerProxy(program: Command, context: Context): void {
     .option('--read-replicas', "send reads to a replica, except for a second after the client's own write")
     .addOption(
       new Option('--switch-on <event>', 'when clients move during a failover')
-        .choices(['promotion', 'announcement'])
-        .default('promotion'),
+        .choices(['announcement', 'promotion'])
+        .default('announcement'),
     )
     .option('--max-clients <count>', 'maximum number of clients (default: 10000)', parseCount)
     .option(
