@@ -99,7 +99,7 @@ it.each([
 it('repair --json keeps its keys', async () => {
   const flags = ['--dry-run', '--json', '-p', String(sentinel.port), '-n', 'mymaster'];
   const { stdout } = await runProgram(['repair', ...flags]);
-  expect(JSON.parse(stdout)).toEqual({ verdict: 'dry-run', remedies: [] });
+  expect(JSON.parse(stdout)).toEqual({ verdict: 'dry-run', fixes: [] });
 });
 
 it('a hung sentinel is dialled once, however many masters there are', async () => {

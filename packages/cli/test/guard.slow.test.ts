@@ -45,7 +45,7 @@ describe('guard', () => {
     await cluster.settled();
   });
 
-  test.each(['--grace-ms', '--grace'])('waits for a restart as long as %s says', async (flag) => {
+  test('waits for a restart as long as --grace-ms says', async () => {
     const abort = new AbortController();
     const master = await cluster.master();
     let restarted: Promise<void> | undefined;
@@ -56,7 +56,7 @@ describe('guard', () => {
       );
       await cluster.restart(master);
     };
-    const { stdout } = await cli(['guard', '--dry-run', flag, '60000', ...flagsOf(cluster)], {
+    const { stdout } = await cli(['guard', '--dry-run', '--grace-ms', '60000', ...flagsOf(cluster)], {
       signal: abort.signal,
       onOutput: (text) => {
         if (text.includes('the master is')) restarted ??= restartSlowly();
@@ -119,9 +119,6 @@ describe('guard', () => {
   test.each([
     [['--grace-ms', '0'], 'Expected a number of milliseconds'],
     [['--silent-ms', 'never'], 'Expected a number of milliseconds'],
-    [['--grace', '5', '--grace-ms', '6'], 'cannot be used with'],
-    [['--grace', '0'], 'Expected a number of milliseconds'],
-    [['--silence', 'never'], 'Expected a number of milliseconds'],
     [['--status', 'here:there'], '--status'],
   ])('rejects %j', async (flags, message) => {
     const { exitCode, stderr } = await cli(['guard', ...flags, ...flagsOf(cluster)]);

@@ -92,7 +92,7 @@ it('switches the sentinels to a node that was promoted by hand, and keeps their 
   const { stdout } = await repair();
   expect(JSON.parse(stdout)).toEqual({
     verdict: 'repaired',
-    remedies: [{ kind: 'promote', at: promoted.address }],
+    fixes: [{ kind: 'promote', at: promoted.address }],
     reasons: [],
   });
   expect((await cluster.settled()).address).toBe(promoted.address);

@@ -8,7 +8,7 @@ import {
   type Resolver,
 } from '@switchmaster/core';
 import { startHealthServer, type HealthServer } from '@switchmaster/proxy';
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { Command } from 'commander';
 import {
   addConnectionOptions,
   readConnectionOptions,
@@ -18,6 +18,7 @@ import type { Context } from '../../terminal/context.ts';
 import { serversWithSentinels } from '../../servers/deployment.ts';
 import { UsageError } from '../../terminal/errors.ts';
 import { createOutput, type Output } from '../../terminal/output.ts';
+import { numberFlag } from '../../options/number-flag.ts';
 import { pausePollMs } from '../../temporary-settings/pause/timer.ts';
 
 import { withTimeout } from '../../servers/with-timeout.ts';
@@ -27,16 +28,14 @@ import { SettingsPoller } from './poller.ts';
 interface Options {
   readonly graceMs: number;
   readonly silentMs: number | false;
-  /** The old names of the two options above. */
-  readonly grace?: number;
-  readonly silence?: number | false;
   readonly dryRun?: boolean;
   readonly status?: string;
   readonly json?: boolean;
 }
 
 const startupMs = 3000;
-const expectedMs = 'Expected a number of milliseconds above 0, and at most 2147483647 (about 24 days)';
+const expectedMs = 'a number of milliseconds above 0, and at most 2147483647 (about 24 days)';
+const isDuration = (ms: number): boolean => ms > 0 && ms < 2 ** 31;
 
 const epilogue = `
 Examples:
@@ -54,15 +53,18 @@ export function registerGuard(program: Command, context: Context): void {
     .description(
       'Monitors the master. When its process is gone, starts a failover without waiting for down-after-milliseconds.',
     )
-    .option('--grace-ms <ms>', 'how long to wait for a crashed master to restart', parseMs, 200)
+    .option(
+      '--grace-ms <ms>',
+      'how long to wait for a crashed master to restart',
+      numberFlag(expectedMs, isDuration),
+      200,
+    )
     .option(
       '--silent-ms <ms>',
       'how long to wait for an unresponsive master; "off" leaves that case to Sentinel',
       parseSilentMs,
       15_000,
     )
-    .addOption(new Option('--grace <ms>').argParser(parseMs).conflicts('graceMs').hideHelp())
-    .addOption(new Option('--silence <ms>').argParser(parseSilentMs).conflicts('silentMs').hideHelp())
     .option('--dry-run', 'log decisions, but never start a failover')
     .option('--status <address>', 'port, host:port or Unix socket for /livez, /readyz and /metrics')
     .option('--json', 'log one JSON object per line')
@@ -76,11 +78,11 @@ export function registerGuard(program: Command, context: Context): void {
 
 async function runGuard(
   deployment: ConnectionOptions,
-  { graceMs, silentMs, grace, silence, dryRun = false, status }: Options,
+  { graceMs, silentMs, dryRun = false, status }: Options,
   output: Output,
   { signal }: Context,
 ): Promise<void> {
-  const guard: GuardOptions = { graceMs: grace ?? graceMs, silentMs: silence ?? silentMs, dryRun };
+  const guard: GuardOptions = { graceMs, silentMs, dryRun };
   // prom-client is slow to load, and only --status needs it.
   const metrics = status === undefined ? undefined : await import('./metrics.ts');
   await using resolver = createResolver({ ...deployment, guard, hold: false });
@@ -147,17 +149,6 @@ function notReadyReason({ name, topology }: Resolver): string | undefined {
   return topology.minority ? 'half or more of the sentinels are unreachable' : undefined;
 }
 
-function parseMs(text: string): number {
-  const ms = Number(text);
-  if (text.trim() !== '' && ms > 0 && ms < 2 ** 31) return ms;
-  throw new InvalidArgumentError(`${expectedMs}.`);
-}
-
 function parseSilentMs(text: string): number | false {
-  if (text === 'off') return false;
-  try {
-    return parseMs(text);
-  } catch {
-    throw new InvalidArgumentError(`${expectedMs}, or "off".`);
-  }
+  return text === 'off' ? false : numberFlag(`${expectedMs}, or "off"`, isDuration)(text);
 }

@@ -236,7 +236,7 @@ function refuse(reason: string, output: Output): ExitCode {
 }
 
 function reportDryRun(fixesJson: readonly object[], output: Output): ExitCode {
-  output.json({ verdict: 'dry-run', remedies: fixesJson });
+  output.json({ verdict: 'dry-run', fixes: fixesJson });
   output.text('Nothing was changed (--dry-run).');
   return exitCodes.ok;
 }
@@ -250,7 +250,7 @@ function report(
   const isRepaired = failures.length === 0;
   const unchecked = uncheckedSettings(snapshot);
   if (isRepaired && unchecked) output.note(`Warning: ${unchecked}`);
-  output.json({ verdict: isRepaired ? 'repaired' : 'unfinished', remedies: fixesJson, reasons: failures });
+  output.json({ verdict: isRepaired ? 'repaired' : 'unfinished', fixes: fixesJson, reasons: failures });
   output.text(
     isRepaired
       ? output.colors.green(

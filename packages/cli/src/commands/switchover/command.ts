@@ -1,5 +1,6 @@
 import { type NodeAddress, parseAddress } from '@switchmaster/core';
 import { type Command, InvalidArgumentError } from 'commander';
+import { isIntegerBetween, numberFlag } from '../../options/number-flag.ts';
 import { confirm, requireConsent } from '../../terminal/confirm.ts';
 import { addConnectionOptions, readConnectionOptions } from '../../options/connection.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -62,10 +63,18 @@ export function registerSwitchover(program: Command, context: Context): void {
     .option(
       '--max-pause-ms <ms>',
       'maximum write pause before the promotion, capped at down-after-milliseconds',
-      parsePauseMs,
+      numberFlag(
+        `${minPauseMs} to ${maxPauseLimitMs} milliseconds`,
+        isIntegerBetween(minPauseMs, maxPauseLimitMs),
+      ),
       5000,
     )
-    .option('--max-lag-bytes <bytes>', 'maximum replication lag at the start', parseBytes, 1_048_576)
+    .option(
+      '--max-lag-bytes <bytes>',
+      'maximum replication lag at the start',
+      numberFlag('a number of bytes', isIntegerBetween(0, Infinity)),
+      1_048_576,
+    )
     .option('--coordinated', 'use the coordinated failover of Valkey 9 (not recommended)')
     .option('--force', 'continue despite problems that the doctor finds')
     .option('--dry-run', 'print the plan and change nothing')
@@ -180,16 +189,4 @@ function parseReplica(text: string): NodeAddress {
   } catch (error) {
     throw new InvalidArgumentError((error as Error).message);
   }
-}
-
-function parsePauseMs(text: string): number {
-  const ms = Number(text);
-  if (Number.isInteger(ms) && ms >= minPauseMs && ms <= maxPauseLimitMs) return ms;
-  throw new InvalidArgumentError(`Expected ${minPauseMs} to ${maxPauseLimitMs} milliseconds.`);
-}
-
-function parseBytes(text: string): number {
-  const bytes = Number(text);
-  if (text.trim() !== '' && Number.isInteger(bytes) && bytes >= 0) return bytes;
-  throw new InvalidArgumentError('Expected a number of bytes.');
 }

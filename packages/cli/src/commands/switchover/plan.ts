@@ -48,7 +48,7 @@ export interface DownAfterOverride {
   readonly before: number;
 }
 
-/** What a switchover will do. `--dry-run --json` prints it, so a renamed field needs its old key in `planJson()`. */
+/** What a switchover will do. `--dry-run --json` prints it. */
 export interface Plan {
   readonly name: string;
   readonly master: NodeAddress;

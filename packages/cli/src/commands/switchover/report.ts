@@ -40,9 +40,9 @@ export function exitCodeFor(report: Report, isInterrupted: boolean): ExitCode {
   return isUnchanged && isInterrupted ? exitCodes.interrupted : exitCodes.failed;
 }
 
-/** The plan as `--dry-run --json` prints it, with the released keys. */
-export function planJson({ downAfterOverride, withoutConfigFile, ...rest }: Plan): object {
-  return { ...rest, masterAlias: undefined, patience: downAfterOverride, forgetful: withoutConfigFile };
+/** The plan as `--dry-run --json` prints it. */
+export function planJson(plan: Plan): object {
+  return { ...plan, masterAlias: undefined };
 }
 
 /** Describes the plan, for the confirmation prompt. */
