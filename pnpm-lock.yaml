@@ -53,6 +53,9 @@ importers:
       '@bomb.sh/tab':
         specifier: ^0.0.23
         version: 0.0.23(cac@7.1.1)(commander@14.0.3)
+      '@exodus/bytes':
+        specifier: ^1.16.0
+        version: 1.16.0
       cli-table3:
         specifier: ^0.6.5
         version: 0.6.5
@@ -86,6 +89,9 @@ importers:
       slice-ansi:
         specifier: ^8.0.0
         version: 8.0.0
+      wrap-ansi:
+        specifier: ^10.0.2
+        version: 10.0.2
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 0.18.5
@@ -462,6 +468,9 @@ importers:
       '@bomb.sh/tab':
         specifier: ^0.0.23
         version: 0.0.23(cac@7.1.1)(commander@14.0.3)
+      '@exodus/bytes':
+        specifier: ^1.16.0
+        version: 1.16.0
       cli-table3:
         specifier: ^0.6.5
         version: 0.6.5
@@ -486,6 +495,9 @@ importers:
       slice-ansi:
         specifier: ^8.0.0
         version: 8.0.0
+      wrap-ansi:
+        specifier: ^10.0.2
+        version: 10.0.2
     devDependencies:
       '@switchmaster/core':
         specifier: workspace:^
@@ -1241,6 +1253,15 @@ packages:
     engines: {node: '>=18'}
     cpu: [x64]
     os: [win32]
+
+  '@exodus/bytes@1.16.0':
+    resolution: {integrity: sha512-IcpW84uEn3N7ETtNZMlxKhfl6Pec8rUNGOTBtWbK1FKhJxIFAptZyVrvVRVBimAJxJCgc3PxepxkdWWG4DVzfA==}
+    engines: {node: ^20.19.0 || ^22.12.0 || >=24.0.0}
+    peerDependencies:
+      '@noble/hashes': ^1.8.0 || ^2.0.0
+    peerDependenciesMeta:
+      '@noble/hashes':
+        optional: true
 
   '@gar/promisify@1.1.3':
     resolution: {integrity: sha512-k2Ty1JcVojjJFwrg/ThKi2ujJ7XNLYaFGNB/bWT9wGR+oSMJHMa5w+CUq6p/pVrKeNNgA7pCqEcjSnHVoqJQFw==}
@@ -6070,6 +6091,8 @@ snapshots:
 
   '@esbuild/win32-x64@0.28.2':
     optional: true
+
+  '@exodus/bytes@1.16.0': {}
 
   '@gar/promisify@1.1.3':
     optional: true

@@ -288,7 +288,6 @@ describe('file encodings', () => {
   it.each<[string, (text: string) => string | Buffer]>([
     ['a byte order mark', (text) => `\ufeff${text}`],
     ['UTF-16, as PowerShell writes it', utf16],
-    ['UTF-16 without a byte order mark', (text) => utf16(text).subarray(2)],
     ['big-endian UTF-16', (text) => utf16(text).swap16()],
     ['CR line endings', (text) => text.replaceAll('\n', '\r')],
     ['CRLF line endings', (text) => text.replaceAll('\n', '\r\n')],
@@ -300,6 +299,20 @@ describe('file encodings', () => {
     const options = await read(['-c', config, '--node-password-file', password]);
     expect(options).toMatchObject({ name: 'm', sentinels: ['s1:26379'], node: { password: 's3crét' } });
   });
+});
+
+it.each([
+  ['Latin-1', Buffer.from('s3crét', 'latin1')],
+  ['UTF-16 without a byte order mark', Buffer.from('secret', 'utf16le')],
+])('rejects a password file in %s', async (_, bytes) => {
+  const path = join(folder, 'encoded.txt');
+  await writeFile(path, bytes);
+  await expect(read([...minimalFlags, '--node-password-file', path])).rejects.toThrow('save it as UTF-8');
+});
+
+it('rejects a sentinel.conf with unbalanced quotes, as Sentinel does', async () => {
+  const path = await file('quotes.conf', 'sentinel monitor m 10.0.0.1 6379 2\nrequirepass "secret\n');
+  await expect(read(['-c', path])).rejects.toHaveProperty('message', `${path}: unbalanced quotes in line 2`);
 });
 
 describe('hand-written config files', () => {
@@ -340,7 +353,7 @@ describe('hand-written config files', () => {
 it.each([
   ['node:\n\tusername: app\n', 'line 2 is indented with a tab'],
   ['name: m\nsentinels:\u00A0s1\ntimeoutMs: 5\n', 'line 2 has a no-break space'],
-  ['name: m\nsentinels: &all\n  - *all\n', 'Remove the circular alias'],
+  ['name: m\nsentinels: &all\n  - *all\n', '`sentinels`: expected a host name'],
 ])('names the mistake in the YAML %j', async (content, message) => {
   await expect(read(['-c', await file('mistake.yaml', content)])).rejects.toThrow(message);
 });
@@ -516,7 +529,12 @@ describe('errors name the flag, variable or key', () => {
     ],
     ['a mapping', [...minimalFlags, '--map-address', 'a:1'], {}, /^--map-address: expected announced=actual/],
     ['a missing file', [...minimalFlags, '--node-ca', '/nowhere'], {}, /^--node-ca: cannot read/],
-    ['a missing config file', [...minimalFlags, '-c', '/nowhere.json'], {}, /^\/nowhere\.json: /],
+    [
+      'a missing config file',
+      [...minimalFlags, '-c', '/nowhere.json'],
+      {},
+      /^the config file: .*\/nowhere\.json/,
+    ],
   ])('%s', async (_, flags, env, message) => {
     await expect(read(flags, env)).rejects.toThrow(message);
     await expect(read(flags, env)).rejects.toMatchObject({ name: 'UsageError' });

@@ -8,7 +8,7 @@ export async function expectDeclarations(): Promise<void> {
   const libraries = manifests.filter(({ name }) => name.startsWith('@switchmaster/'));
   const entries = libraries
     .flatMap(({ name, exports }) => Object.keys(exports).map((path) => name + path.slice(1)))
-    .filter((entry) => !/\/(package\.json|internal)$/.test(entry));
+    .filter((entry) => !/\/(package\.json|internal)\b/.test(entry));
   await using project = await TempProject.create([
     ...libraries.map((library) => `${library.name}@file:${join(root, 'tarballs', tarballOf(library))}`),
     ...[...peerRanges].map(([name, range]) => `${name}@${range}`),

@@ -1,11 +1,10 @@
-import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { parseSetting } from '@switchmaster/core/internal';
+import { inspect } from 'node:util';
 import { parseJSON5 } from 'confbox/json5';
 import { parseYAML } from 'confbox/yaml';
 import { lilconfig } from 'lilconfig';
 import { asUsage, UsageError } from '../terminal/errors.ts';
-import { expectDecoded } from './text-file.ts';
+import { expectDecoded, readText } from './text-file.ts';
 import { checkSettings } from './file-settings.ts';
 import type { Source } from './origin.ts';
 import type { Settings } from './settings.ts';
@@ -21,15 +20,15 @@ const extensions = ['.json', '.JSON', '.jsonc', '.json5', '.yaml', '.yml'];
  * @param overrides The settings from flags and the environment.
  */
 export async function settingsFromFile(path: string | undefined, overrides: Settings): Promise<Source[]> {
-  const file =
-    path === undefined ? await findFile() : asUsage(() => parseSetting.path(path, 'the config file'));
+  const file = path ?? (await findFile());
   if (file === undefined) return [{ settings: {}, nameOf: (key) => `${fileName}: \`${key}\`` }];
-  const text = await withIncludes(await readConfig(file), file);
+  const text = await withIncludes(await readText(file, 'the config file'), file);
   const isConf = isSentinelConf(text);
   const masters = isConf
     ? settingsFromSentinelConf(text, file, overrides)
     : [asUsage(() => checkSettings(parse(text, file), file))];
-  expectDecoded(JSON.stringify(masters), file);
+  // Unlike JSON.stringify(), this accepts a circular YAML alias.
+  expectDecoded(inspect(masters, { depth: null }), file);
   const nameOf: Source['nameOf'] = (key) => `${file}: \`${isConf ? directiveOf(key) : key}\``;
   return masters.map((settings) => ({ settings, nameOf }));
 }
@@ -43,24 +42,16 @@ async function findFile(): Promise<string | undefined> {
   return found?.filepath;
 }
 
-async function readConfig(file: string): Promise<string> {
-  try {
-    return parseSetting.decode(await readFile(file));
-  } catch (cause) {
-    throw new UsageError(`${file}: ${(cause as Error).message}`, { cause });
-  }
-}
-
 const maxIncludes = 16;
 
 /** Expands the `include` directives of a `sentinel.conf`. */
 async function withIncludes(text: string, file: string, depth = 0): Promise<string> {
   if (depth > maxIncludes || /^\s*[{[/]/.test(text)) return text;
   const lines = text.split(/\r\n?|\n/).map(async (line) => {
-    const [directive, path] = splitArgs(line);
+    const [directive, path] = splitArgs(line) ?? [];
     if (directive !== 'include' || path === undefined) return line;
     const included = resolve(dirname(file), path);
-    return await withIncludes(await readConfig(included), included, depth + 1);
+    return await withIncludes(await readText(included, `${file}: \`include\``), included, depth + 1);
   });
   return (await Promise.all(lines)).join('\n');
 }
@@ -79,10 +70,6 @@ function parse(text: string, file: string): unknown {
     position = line === undefined ? '' : ` (line ${line})`;
     if (!isJson) expectPlainSpaces(text, file);
   }
-  if (isCircular(value))
-    throw new UsageError(
-      `${file}: a YAML alias refers to a value that contains it. Remove the circular alias`,
-    );
   if (typeof value === 'object' && value !== null) return value;
   const expected = `${isJson ? 'JSON' : 'JSON or YAML'}, or a sentinel.conf with "sentinel monitor"`;
   throw new UsageError(
@@ -90,6 +77,7 @@ function parse(text: string, file: string): unknown {
   );
 }
 
+/** These mistakes are invisible in an editor, and the parser may report another line. */
 function expectPlainSpaces(yaml: string, file: string): void {
   const lines = yaml.split(/\r\n?|\n/);
   const noBreak = lines.findIndex((line) => /^[^#]*\u00A0/.test(line));
@@ -98,15 +86,4 @@ function expectPlainSpaces(yaml: string, file: string): void {
   const tab = lines.findIndex((line) => /^ *\t\s*[^\s#]/.test(line));
   if (tab !== -1)
     throw new UsageError(`${file}: line ${tab + 1} is indented with a tab. YAML allows only spaces`);
-}
-
-/** `visiting` is true for the ancestors of `value`, and false for objects that were already checked. */
-function isCircular(value: unknown, visiting = new Map<object, boolean>()): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  const known = visiting.get(value);
-  if (known !== undefined) return known;
-  visiting.set(value, true);
-  const result = Object.values(value).some((child) => isCircular(child, visiting));
-  visiting.set(value, false);
-  return result;
 }

@@ -1,4 +1,5 @@
 import { dirname, resolve } from 'node:path';
+import { splitInline } from '@switchmaster/core/internal/cli';
 import { UsageError } from '../terminal/errors.ts';
 import { masterNameInUrl } from './url.ts';
 import type { SettingPath } from './origin.ts';
@@ -41,7 +42,7 @@ export function isSentinelConf(text: string): boolean {
  * masters in the file.
  */
 export function settingsFromSentinelConf(text: string, file: string, overrides: Settings): Settings[] {
-  const lines = text.split(/\r\n?|\n/).map(splitArgs);
+  const lines = splitLines(text, file);
   const names = lines.filter((line) => isSentinelDirective(line, 'monitor')).flatMap((line) => line[2] ?? []);
   const wanted = overrides.name ?? masterNameInUrl(overrides.url);
   const hasOtherSentinels = overrides.url !== undefined || overrides.sentinels !== undefined;
@@ -178,24 +179,19 @@ function joinHostPort(host: string, port: string): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** Splits a line as Redis does: double quotes support escapes, single quotes do not. */
-export function splitArgs(line: string): Directive {
-  if (/^\s*(#|$)/.test(line)) return [];
-  const args = [...line.matchAll(/"((?:\\.|[^"\\])*)"|'((?:\\'|[^'])*)'|(\S+)/g)].map(
-    ([, double, single, plain = '']) =>
-      double === undefined ? (single?.replaceAll("\\'", "'") ?? plain) : unescape(double),
-  );
-  return args.map((arg, i) => (i === 0 ? arg.toLowerCase() : arg));
+function splitLines(text: string, file: string): Directive[] {
+  return text.split(/\r\n?|\n/).map((line, index) => {
+    const args = splitArgs(line);
+    if (args === undefined) throw new UsageError(`${file}: unbalanced quotes in line ${index + 1}`);
+    return args;
+  });
 }
 
-const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\u0007' };
-
-/** Escapes stand for bytes: `ü` is `\xc3\xbc`. */
-function unescape(text: string): string {
-  const bytes = Buffer.from(text)
-    .toString('latin1')
-    .replaceAll(/\\(?:x([0-9a-f]{2})|(.))/gi, (_, hex: string | undefined, one: string) =>
-      hex === undefined ? (escapes[one] ?? one) : String.fromCharCode(Number.parseInt(hex, 16)),
-    );
-  return Buffer.from(bytes, 'latin1').toString();
+/** Splits a line as Redis does. Returns `undefined` for unbalanced quotes. */
+export function splitArgs(line: string): Directive | undefined {
+  if (/^\s*#/.test(line)) return [];
+  // Escapes stand for bytes: `ü` is `\xc3\xbc`.
+  const bytes = splitInline(Buffer.from(line).toString('latin1'));
+  const args = bytes?.map((arg) => Buffer.from(arg, 'latin1').toString());
+  return args?.map((arg, i) => (i === 0 ? arg.toLowerCase() : arg));
 }

@@ -1,14 +1,16 @@
-import type { Reply, NodeAddress } from '@switchmaster/core';
+// Core's parsers throw on an error reply. The CLI continues without such a reply, so it gets an empty result here.
+
+import type { Reply } from '@switchmaster/core';
+import { asMap, parseInfo as parseInfoText } from '@switchmaster/core/internal/cli';
+
+export { parseNumber as toNumber, toAddress } from '@switchmaster/core/internal/cli';
 
 /** Field-value pairs, such as an entry of `SENTINEL REPLICAS` or the reply to `INFO` or `CONFIG GET`. */
 export type Row = ReadonlyMap<string, string>;
 
 /** Parses an array of alternating fields and values. Empty for any other reply, such as an error. */
 export function toRow(reply: Reply): Row {
-  const row = new Map<string, string>();
-  const strings = toStrings(reply);
-  for (let i = 0; i + 1 < strings.length; i += 2) row.set(strings[i] ?? '', strings[i + 1] ?? '');
-  return row;
+  return Array.isArray(reply) && reply.length % 2 === 0 ? asMap(reply) : new Map();
 }
 
 /** Parses an array of scalars. Any other element becomes an empty string. */
@@ -23,9 +25,7 @@ export function toRows(reply: Reply): Row[] {
 
 /** Parses the `field:value` lines of `INFO`. */
 export function parseInfo(reply: Reply): Row {
-  if (typeof reply !== 'string') return new Map();
-  const lines = reply.split(/\r?\n/).filter((line) => line.includes(':') && !line.startsWith('#'));
-  return new Map(lines.map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1)]));
+  return typeof reply === 'string' ? parseInfoText(reply) : new Map();
 }
 
 /** Parses `a=1,b=2`, the format of `slave0` and `master0` in `INFO`. */
@@ -35,19 +35,6 @@ export function parseFields(text: string): Row {
     return [pair.slice(0, at), pair.slice(at + 1)];
   });
   return new Map(pairs);
-}
-
-export function toAddress(host: string | undefined, port: string | undefined): NodeAddress | undefined {
-  const number = Number(port);
-  return host && Number.isInteger(number) && number > 0 && number < 65_536
-    ? { host, port: number }
-    : undefined;
-}
-
-/** Returns `undefined` if the field is missing or is not a number. */
-export function toNumber(text: string | undefined): number | undefined {
-  const number = text === undefined || text === '' ? Number.NaN : Number(text);
-  return Number.isFinite(number) ? number : undefined;
 }
 
 /** The fields of `CLIENT LIST` that are used. A server can list 100,000 connections, with over 30 fields each. */

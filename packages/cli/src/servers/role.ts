@@ -1,5 +1,6 @@
 import type { NodeAddress, Reply } from '@switchmaster/core';
-import { toAddress, toStrings } from './replies.ts';
+import { parseNodeRole } from '@switchmaster/core/internal/cli';
+import { toStrings } from './replies.ts';
 import type { ReconnectingConnection } from './reconnecting-connection.ts';
 
 /** A node's role and replication offset. */
@@ -28,21 +29,17 @@ export async function isMaster(connection: ReconnectingConnection): Promise<bool
   }
 }
 
+/** Core rounds offsets to numbers, and accepts replicas that report none. A switchover needs the exact offset. */
 export function parseRole(reply: Reply, label: string): Role {
-  const [kind, ...rest] = toStrings(reply);
-  if (kind === 'master') return { kind, offset: toOffset(rest[0]) };
-  if (kind !== 'slave')
+  const [kind, masterOffset, , state, replicaOffset] = toStrings(reply);
+  if (kind === 'master') return { kind, offset: toOffset(masterOffset) };
+  const role = kind === 'slave' ? parseNodeRole(reply) : undefined;
+  if (role?.kind !== 'replica')
     throw new Error(
       `${label} is not a Redis data node: its reply to ROLE is neither "master" nor "slave". Check --map-address and the addresses that the sentinels report`,
     );
-  const [host, port, state, offset] = rest;
-  return {
-    kind: 'replica',
-    offset: toOffset(offset),
-    of: toAddress(host, port),
-    isLinkUp: state === 'connected',
-    isSyncing: state === 'handshake' || state === 'sync',
-  };
+  const isSyncing = state === 'handshake' || state === 'sync';
+  return { kind: role.kind, offset: toOffset(replicaOffset), of: role.of, isLinkUp: role.linkUp, isSyncing };
 }
 
 /** Parses a replication offset. Returns -1 for a replica that has not synchronized yet. */

@@ -10,8 +10,7 @@ export function count(number: number, noun: string): string {
 
 /** `a`, `a and b`, `a, b and c`. */
 export function list(items: readonly string[]): string {
-  if (items.length < 2) return items.join('');
-  return `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+  return new Intl.ListFormat('en-GB').format(items);
 }
 
 /** A failure's message without the server's address, for a sentence that already contains it. */

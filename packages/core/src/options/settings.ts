@@ -77,13 +77,17 @@ export function tls(
   return (server.tls ?? Object.keys(options).length > 0) && options;
 }
 
-/** Reads a text file. */
+/** Reads a UTF-8 file, without its byte order mark. */
 export function file(value: string, name: string): string {
   const checked = path(value, name);
   try {
-    return decode(readFileSync(checked));
+    return new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(checked));
   } catch (cause) {
-    const message = `\`${name}\`: cannot read the file: ${(cause as Error).message}`;
+    const { code, message: reason } = cause as NodeJS.ErrnoException;
+    const message =
+      code === 'ERR_ENCODING_INVALID_ENCODED_DATA'
+        ? `\`${name}\`: the file ${checked} is not in UTF-8. Save it as UTF-8.`
+        : `\`${name}\`: cannot read the file: ${reason}`;
     throw new SwitchmasterError('INVALID_OPTION', message, { cause });
   }
 }
@@ -92,14 +96,4 @@ export function file(value: string, name: string): string {
 export function path(text: string, name: string): string {
   if (!/-----(BEGIN|END) |LS0tLS1CRUdJTi|[\w+/]{64}\r?\n./.test(text)) return text;
   throw invalid(name, 'the path of a file', 'PEM content. Save it to a file');
-}
-
-/** Decodes UTF-8, or the UTF-16 that PowerShell and Notepad write, and strips the byte order mark. */
-export function decode(bytes: Uint8Array): string {
-  return new TextDecoder(encodingOf(bytes)).decode(bytes);
-}
-
-function encodingOf([first, second]: Uint8Array): string {
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
-  return (first === 0xff && second === 0xfe) || second === 0 ? 'utf-16le' : 'utf-8';
 }

@@ -13,8 +13,13 @@ export function toAddress(host: string | undefined, port: string | undefined): N
   return host && isHost(host) && isPort(number) ? Object.freeze({ host, port: number }) : undefined;
 }
 
+/** Returns `undefined` if the value is missing or is not a number. */
+export function parseNumber(value: Reply | undefined): number | undefined {
+  const number = value === '' || value === null ? Number.NaN : Number(value);
+  return Number.isFinite(number) ? number : undefined;
+}
+
 /** Returns 0 if the value is not a number. */
 export function toNumber(value: Reply | undefined): number {
-  const number = Number(value);
-  return Number.isFinite(number) ? number : 0;
+  return parseNumber(value) ?? 0;
 }
