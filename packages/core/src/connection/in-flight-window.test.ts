@@ -80,16 +80,6 @@ describe('the limit on commands in flight', () => {
     expect(simulation.window.capacity).toBe(1000);
   });
 
-  it('can be suspended until all replies have arrived', () => {
-    const simulation = new Simulation();
-    simulation.send(1000);
-    expect(simulation.window.capacity).toBe(0);
-    simulation.window.suspendLimit();
-    expect(simulation.window.capacity).toBe(Infinity);
-    simulation.reply(1000, 1);
-    expect(simulation.window.capacity).toBe(1300);
-  });
-
   it('is not affected by Pub/Sub messages', () => {
     const simulation = new Simulation();
     simulation.reply(5000, 1);

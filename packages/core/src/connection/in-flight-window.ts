@@ -40,11 +40,10 @@ export class InFlightWindow {
   #fastestRoundTripMs = Infinity;
   /** Since when all round trips have been slow, and the highest limit that any of them allows. */
   #slow: { readonly since: number; readonly limit: number } | undefined;
-  #isSuspended = false;
 
   /** How many more commands may be sent now. */
   get capacity(): number {
-    return this.#isSuspended ? Infinity : Math.max(0, this.#limit - this.inFlight);
+    return Math.max(0, this.#limit - this.inFlight);
   }
 
   get inFlight(): number {
@@ -71,19 +70,10 @@ export class InFlightWindow {
     this.#replies = replies;
     // Pub/Sub messages arrive without a command.
     this.#sent = Math.max(this.#sent, replies);
-    if (this.inFlight === 0) this.#isSuspended = false;
     const round = this.#roundTrip;
     if (round === undefined || replies < round.lastCommand) return;
     this.#roundTrip = undefined;
     if (!round.isBlocked) this.#adjustLimit(replies - round.replies, round.since, at, unreadMs);
-  }
-
-  /**
-   * Lifts the limit until no command is in flight. For servers that have stopped replying, as after `CLIENT REPLY OFF`. Only
-   * the deprecated API uses it.
-   */
-  suspendLimit(): void {
-    this.#isSuspended = true;
   }
 
   #adjustLimit(count: number, since: number, at: number, unreadMs: () => number): void {
