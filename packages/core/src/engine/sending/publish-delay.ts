@@ -21,14 +21,15 @@ export function awaitsSubscribers(engine: Engine, request: Request): boolean {
 }
 
 /**
- * The delay must fail no command. A client's timeout also runs during the failover, so both together take at most half
- * of it. A client that has ended its side may be about to exit.
+ * The delay must fail no command. A client's timeout also runs during the failover, so the delay takes at most half
+ * of what is left. A client that has ended its side may be about to exit.
  */
 function delayedUntil({ facts, options, input }: Engine): number {
   const { planned } = facts.moves();
   if (!planned || options.role !== 'master' || input === 'ended') return -Infinity;
   const timeouts = (options.clientTimeoutsMs ?? []).map(Number).filter((ms) => ms > 0);
-  return Math.min(planned.movedAt + publishDelayMs, planned.beganAt + Math.min(...timeouts) / 2);
+  const leftMs = planned.beganAt + Math.min(...timeouts) - planned.movedAt;
+  return planned.movedAt + Math.min(publishDelayMs, leftMs / 2);
 }
 
 function isPublish({ command }: Request): boolean {

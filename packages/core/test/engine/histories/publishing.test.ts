@@ -28,13 +28,13 @@ test.each<Row>([
   ['`masterTimeoutMs` does not apply to the wait of a message', { masterTimeoutMs: 50 }, sentAfter(250)],
   ['a long or absent timeout changes nothing', { clientTimeoutsMs: [700, 0, undefined] }, sentAfter(250)],
   [
-    'the failover and the wait take half of a short timeout',
+    'the wait takes half of what the failover has left of a short timeout',
     { clientTimeoutsMs: [5000, 400] },
-    sentAfter(100),
+    sentAfter(150),
   ],
   [
-    "a message does not wait if the failover has taken half of the client's timeout",
-    { clientTimeoutsMs: [200] },
+    "a message does not wait if the failover has taken all of the client's timeout",
+    { clientTimeoutsMs: [100] },
     `${moved}
     client: PUBLISH a 1
       to B: PUBLISH a 1`,
