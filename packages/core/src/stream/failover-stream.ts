@@ -97,6 +97,11 @@ class EngineStream extends SocketLike implements FailoverStream {
     return this.#countAfterLast(mayHaveRun);
   }
 
+  get hasStartedCommands(): boolean {
+    const { requests, sent, answered } = this.#driver.engine;
+    return sent > answered || requests.head.some(mayHaveRun);
+  }
+
   get neverSent(): number {
     return this.#countAfterLast(({ retry }) => retry !== undefined);
   }
@@ -108,7 +113,7 @@ class EngineStream extends SocketLike implements FailoverStream {
 
   get hasLostWrites(): boolean {
     const { unconfirmedWrites, requests } = this.#driver.engine;
-    return unconfirmedWrites.hasLost(requests.toArray());
+    return unconfirmedWrites.hasLost(requests.head);
   }
 
   get queuedBytes(): number {
@@ -235,11 +240,11 @@ class EngineStream extends SocketLike implements FailoverStream {
     this.markActive();
   }
 
-  /** How many commands are queued behind the last one that matches. */
+  /** How many commands are queued behind the last resent one that matches. */
   #countAfterLast(matches: (request: Request) => boolean): number {
     this.#enqueue();
-    const requests = this.#driver.engine.requests.toArray();
-    return requests.length - 1 - requests.findLastIndex(matches);
+    const { held, head } = this.#driver.engine.requests;
+    return held.commands - 1 - head.findLastIndex(matches);
   }
 
   #perform(effect: ClientEffect): void {

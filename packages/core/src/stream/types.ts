@@ -51,6 +51,8 @@ export interface FailoverStream extends Duplex, SocketMembers {
    * on another stream.
    */
   readonly unsent: number;
+  /** @internal Whether `pending` exceeds `unsent`, without counting the queue. */
+  readonly hasStartedCommands?: boolean;
   /** Like {@link unsent}, but without the commands that a server may have received, such as reads in flight. */
   readonly neverSent: number;
   /** The size of the commands that no server has received. */

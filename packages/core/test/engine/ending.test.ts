@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { cancelBlockedAt, mayWaitAfterEnd } from '../../src/engine/ending.ts';
+import { RequestQueue } from '../../src/engine/sending/request-queue.ts';
 import { exchangeOf, request } from './support.ts';
 
 test.each([
@@ -7,7 +8,9 @@ test.each([
   [['SET a 1', 'WAIT 1 0', 'XREAD STREAMS s 0'], true],
   [['SET a 1', 'BLPOP jobs 1'], false],
 ])('after end(), %j may wait for a server: %s', (lines, mayWait) => {
-  expect(mayWaitAfterEnd(lines.map(request))).toBe(mayWait);
+  const queue = new RequestQueue();
+  for (const line of lines) queue.append(request(line).source);
+  expect(mayWaitAfterEnd(queue)).toBe(mayWait);
 });
 
 test.each([

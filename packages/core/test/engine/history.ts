@@ -162,7 +162,7 @@ function describe(driver: TestDriver, effect: Effect): string[] {
     case 'ready':
       return [effect.hasMoved ? 'moved' : 'connected'];
     case 'close': {
-      const queued = driver.engine.requests.toArray();
+      const queued = [...driver.engine.requests];
       const unsent = queued.length - 1 - queued.findLastIndex(mayHaveRun);
       return [
         `closed${effect.error ? ` with ${String(Reflect.get(effect.error, 'code') ?? effect.error.message)}` : ''}${queued.length > 0 ? `, ${unsent} of ${queued.length} unsent` : ''}`,

@@ -115,3 +115,38 @@ test('an incomplete inline command at the end of a large chunk is no protocol er
   queue.append(Buffer.from('NG\r\n'));
   expect(takeAll(queue).at(-1)).toBe('PING');
 });
+
+test.each([1, 7, 1000])('a backlog is counted as it grows and shrinks, in chunks of %i bytes', (size) => {
+  const bytes = Buffer.from(resp('*2|$3|GET|$1|a||BLPOP jobs 0|*1|$4|PING|*2|$3|GET|$1'));
+  const queue = new RequestQueue();
+  for (let at = 0; at < bytes.length; at += size) {
+    queue.append(bytes.subarray(at, at + size));
+    queue.peek();
+    expect(queue.held.commands).toBe([...queue].length);
+  }
+  const states = Array.from({ length: 4 }, () => [
+    queue.held.commands,
+    queue.hasBlockingWrite,
+    queue.shift()?.command.name,
+  ]);
+  expect(states).toEqual([
+    [3, true, 'get'],
+    [2, true, 'blpop'],
+    [1, false, 'ping'],
+    [0, false, undefined],
+  ]);
+  queue.append(Buffer.from('a\r\n'));
+  expect(queue.held).toEqual({ commands: 1, bytes: queue.bytes });
+});
+
+test('a backlog is inspected without keeping an object for each command', () => {
+  const queue = new RequestQueue();
+  const visited: string[] = [];
+  queue.append(Buffer.from(`${'PING\r\n'.repeat(1000)}GET`));
+  queue.forEach(({ command }) => visited.push(command.name));
+  queue.append(Buffer.from(' a\r\n'));
+  expect([queue.held.commands, [...queue].length, queue.hasBlockingWrite]).toEqual([1001, 1001, false]);
+  expect(queue.head).toEqual([]);
+  expect(takeAll(queue)).toHaveLength(1001);
+  expect(visited).toEqual(Array.from({ length: 1000 }, () => 'ping'));
+});

@@ -13,7 +13,7 @@ const shortestArg = '$0\r\n\r\n'.length;
 
 /** Collects a command that spans several chunks. Each byte is scanned once. */
 export class PartialRequest {
-  readonly #parts: Buffer[] = [];
+  readonly parts: Buffer[] = [];
   #size = 0;
   /** The bytes of the current value that have not arrived yet. */
   #missing = 0;
@@ -33,7 +33,7 @@ export class PartialRequest {
   /** Like {@link read}, for bytes that have been scanned already. */
   add(source: Buffer, from: number, { at, argsLeft, isMalformed }: Scan): number {
     const end = isMalformed ? source.length : Math.min(at, source.length);
-    if (end > from) this.#parts.push(source.subarray(from, end));
+    if (end > from) this.parts.push(source.subarray(from, end));
     this.#size += end - from;
     this.#missing = Math.max(0, at - end);
     this.#argsLeft = argsLeft;
@@ -45,11 +45,11 @@ export class PartialRequest {
   toRequest(): Request | undefined {
     if (this.#isMalformed) return this.toInvalid();
     if (this.#missing > 0 || this.#argsLeft > 0) return undefined;
-    if (this.#size >= largeCommandBytes) return requestOfParts(this.#parts, this.#size);
-    return parseRequest(Buffer.concat(this.#parts), 0) as Request;
+    if (this.#size >= largeCommandBytes) return requestOfParts(this.parts, this.#size);
+    return parseRequest(Buffer.concat(this.parts), 0) as Request;
   }
 
   toInvalid(): Request {
-    return invalidRequest(Buffer.concat(this.#parts), 0);
+    return invalidRequest(Buffer.concat(this.parts), 0);
   }
 }

@@ -15,15 +15,14 @@ export function rejectQueued(engine: Engine, error: Error): void {
   if (!hasAllReplies(engine)) return;
   const { code, message } = asSwitchmasterError(error, 'MASTER_UNREACHABLE');
   const notRun = errorReply(code, message);
-  const requests = engine.requests.toArray();
-  const inTransactions = repliesBeforeExec(requests, earlierResult);
-  for (const [at, request] of requests.entries()) {
+  const { requests } = engine;
+  const inTransactions = repliesBeforeExec(requests.head, earlierResult);
+  for (let at = 0, request = requests.shift(); request; at++, request = requests.shift()) {
     const reply = inTransactions[at] ?? earlierResult(request) ?? notRun;
     if (!request.retry?.reply)
       debug?.(describeAction('reject', request, `No server is available (${code}).`));
-    engine.requests.shift();
     // A client that waits for the reply to MULTI learns that there is no transaction, and will not end one.
-    if (request.command.kind === 'multi' && engine.requests.bytes === 0) engine.output.add(reply);
+    if (request.command.kind === 'multi' && requests.bytes === 0) engine.output.add(reply);
     else rejectRequest(engine, request, reply);
   }
   engine.waitingSince = undefined;

@@ -73,7 +73,7 @@ export function mayHaveRun({ retry }: Request): boolean {
  * undone promotion. Returns whether there is such a write.
  */
 export function reviewLateWrites(engine: Engine, address: NodeAddress | undefined): boolean {
-  const queued = engine.requests.toArray();
+  const queued = engine.requests.head;
   const affected = queued.filter(
     ({ retry }) => retry?.absentOn && !(address && sameAddress(retry.absentOn, address)),
   );

@@ -1,81 +1,109 @@
 import { Queue } from '../../queue.ts';
 import type { HeldCommands } from '../../topology/state/follower.ts';
-import { PartialRequest } from '../protocol/partial-request.ts';
-import { invalidRequest, isBlank, parseRequest, type Request } from '../protocol/request.ts';
+import { RequestParser } from '../protocol/request-parser.ts';
+import { isBlank, type Request } from '../protocol/request.ts';
 
-const empty = Buffer.alloc(0);
+/** Counts the commands that have not been parsed for sending, with a second parser that keeps none of them. */
+interface Lookahead {
+  readonly parser: RequestParser;
+  commands: number;
+  blockingWrites: number;
+}
 
-/** The commands that have not been sent. Input is parsed lazily, and only complete commands are dequeued. */
+/** A callback for the requests in the next `bytes` of the input. */
+interface Visitor {
+  readonly visit: (request: Request) => void;
+  bytes: number;
+}
+
+/**
+ * The commands that have not been sent. Only complete commands are dequeued. A request takes ten times the memory of a
+ * short command's bytes, so a backlog is parsed only as it leaves.
+ */
 export class RequestQueue {
   /** Bytes in the queue, including an incomplete command. */
   bytes = 0;
   readonly #parsed = new Queue<Request>();
-  readonly #chunks = new Queue<Buffer>();
-  #source: Buffer = empty;
-  #at = 0;
-  #partial: PartialRequest | undefined;
-  #unparsedBytes = 0;
+  readonly #input = new RequestParser();
+  #lookahead: Lookahead | undefined;
+  #visitors: Visitor[] = [];
   #masterOnlyBytes = 0;
-  /** After a protocol error, everything goes to the server as it is. The server reports the error. */
-  #isInvalid = false;
   /** When each blocking command arrived. */
   readonly #arrivals: WeakMap<Request, number> | undefined;
   #appendedAt = 0;
 
-  /** `recordsArrivals` enables {@link backdateBlocking}. */
+  /** `recordsArrivals` enables {@link backdateBlocking}. Every chunk is then parsed when the next one arrives. */
   constructor(recordsArrivals: boolean = false) {
     this.#arrivals = recordsArrivals ? new WeakMap() : undefined;
   }
 
-  /** Counts the complete commands. Parses all of them. */
+  /** Counts the complete commands. */
   get held(): HeldCommands {
-    while (this.#parse());
-    return { commands: this.#parsed.length, bytes: this.bytes - this.#unparsedBytes };
+    const { parser, commands } = this.#lookAhead();
+    return { commands: this.#parsed.length + commands, bytes: this.bytes - parser.bytes };
+  }
+
+  get hasBlockingWrite(): boolean {
+    return this.head.some(isBlockingWrite) || this.#lookAhead().blockingWrites > 0;
+  }
+
+  /** The first commands, which include all that were sent on an earlier connection. */
+  get head(): Request[] {
+    return this.#parsed.toArray();
   }
 
   /** The size that the next command has at least, while it is incomplete. Otherwise 0. */
   get announcedBytes(): number {
-    return this.peek() ? 0 : (this.#partial?.declaredSize ?? 0);
+    return this.peek() ? 0 : this.#input.announcedBytes;
   }
 
   /** The whole content of the queue, if that is one chunk that has not been parsed. */
   get onlyChunk(): Buffer | undefined {
-    const chunk = this.#chunks.peek();
-    return chunk?.length === this.bytes && !this.#isInvalid ? chunk : undefined;
+    return this.#parsed.length === 0 ? this.#input.onlyChunk : undefined;
   }
 
   dropOnlyChunk(): void {
-    this.#chunks.shift();
-    this.bytes = this.#unparsedBytes = this.#masterOnlyBytes = 0;
+    this.#input.dropOnlyChunk();
+    this.#lookahead = undefined;
+    if (this.#visitors.length > 0) this.#visitors = [];
+    this.bytes = this.#masterOnlyBytes = 0;
   }
 
-  /** The complete commands, in order. Parses all of them. */
-  toArray(): Request[] {
-    while (this.#parse());
-    return this.#parsed.toArray();
+  /** The complete commands, for reading only: those after {@link head} are temporary copies. */
+  *[Symbol.iterator](): Iterator<Request> {
+    yield* this.head;
+    const parser = this.#input.clone();
+    for (let request = parser.next(); request; request = parser.next()) if (!isBlank(request)) yield request;
+  }
+
+  /** Calls `visit` for each command that is complete now, in order, at the latest when it is dequeued. */
+  forEach(visit: (request: Request) => void): void {
+    for (const request of this.head) visit(request);
+    if (this.#input.bytes > 0) this.#visitors.push({ visit, bytes: this.#input.bytes });
   }
 
   /** With `masterOnly`, the commands in this chunk and all unparsed commands before it are not sent to a replica. */
   append(chunk: Buffer, masterOnly: boolean = false, now: number = 0): void {
     // Parse the earlier chunks while their time of arrival is known.
     if (this.#arrivals) while (this.#parse());
-    this.#chunks.push(chunk);
-    this.#unparsedBytes += chunk.length;
+    this.#input.append(chunk);
+    this.#lookahead?.parser.append(chunk);
     this.bytes += chunk.length;
     this.#appendedAt = now;
-    if (masterOnly) this.#masterOnlyBytes = this.#unparsedBytes;
+    if (masterOnly) this.#masterOnlyBytes = this.#input.bytes;
   }
 
   /** Makes the timeout of each queued blocking command run from its arrival, as if it had been sent then. */
   backdateBlocking(): void {
-    for (const request of this.#arrivals ? this.toArray() : [])
-      request.timeoutFrom ??= this.#arrivals?.get(request);
+    if (!this.#arrivals) return;
+    while (this.#parse());
+    for (const request of this.head) request.timeoutFrom ??= this.#arrivals.get(request);
   }
 
   /** Stops parsing if the next command is incomplete and announces more than `maxBytes`. */
   forwardIfLarger(maxBytes: number): void {
-    if (!this.peek() && this.#partial && this.#partial.declaredSize > maxBytes)
-      this.#accept(this.#partial.toInvalid());
+    const request = this.announcedBytes > maxBytes && this.#input.giveUp();
+    if (request) this.#accept(request);
   }
 
   /** Puts requests that must be resent at the front of the queue. */
@@ -95,56 +123,42 @@ export class RequestQueue {
     return request;
   }
 
-  /** Returns whether it made progress. */
+  /** Returns whether there was a complete request. */
   #parse(): boolean {
-    if (this.#unparsedBytes === 0) return false;
-    if (this.#at === this.#source.length) return this.#nextChunk();
-    const from = this.#at;
-    const request = this.#partial ? this.#continueRequest(this.#partial) : this.#beginRequest();
+    const request = this.#input.next();
     if (request) this.#accept(request);
-    return this.#at > from || request !== undefined || this.#nextChunk();
-  }
-
-  #beginRequest(): Request | undefined {
-    const result = (this.#isInvalid ? invalidRequest : parseRequest)(this.#source, this.#at);
-    if (!result) return undefined;
-    if ('command' in result) {
-      this.#at = result.to;
-      return result;
-    }
-    this.#partial = new PartialRequest();
-    this.#at = this.#partial.add(this.#source, this.#at, result);
-    return undefined;
-  }
-
-  #continueRequest(partial: PartialRequest): Request | undefined {
-    this.#at = partial.read(this.#source, this.#at);
-    return partial.toRequest();
+    return request !== undefined;
   }
 
   #accept(request: Request): void {
     request.masterOnly = this.#masterOnlyBytes > 0;
     if (request.masterOnly) this.#masterOnlyBytes -= request.size;
     if (request.command.isBlocking) this.#arrivals?.set(request, this.#appendedAt);
-    this.#isInvalid = request.command.kind === 'invalid';
-    this.#partial = undefined;
-    this.#unparsedBytes -= request.size;
-    if (this.#unparsedBytes === 0) this.#setSource(empty);
+    if (this.#lookahead) count(this.#lookahead, request, -1);
+    if (this.#lookahead && this.#input.bytes <= this.#lookahead.parser.bytes) this.#lookahead = undefined;
+    if (this.#visitors.length > 0) this.#visit(request);
     if (isBlank(request)) this.bytes -= request.size;
     else this.#parsed.push(request);
   }
 
-  /** Continues with the next chunk, after what is left of an incomplete line. Returns whether there is one. */
-  #nextChunk(): boolean {
-    const chunk = this.#chunks.shift();
-    if (!chunk) return false;
-    const hasRest = this.#at < this.#source.length;
-    this.#setSource(hasRest ? Buffer.concat([this.#source.subarray(this.#at), chunk]) : chunk);
-    return true;
+  #visit(request: Request): void {
+    for (const visitor of this.#visitors) if ((visitor.bytes -= request.size) >= 0) visitor.visit(request);
+    this.#visitors = this.#visitors.filter(({ bytes }) => bytes > 0);
   }
 
-  #setSource(source: Buffer): void {
-    this.#source = source;
-    this.#at = 0;
+  #lookAhead(): Lookahead {
+    const lookahead = (this.#lookahead ??= { parser: this.#input.clone(), commands: 0, blockingWrites: 0 });
+    const { parser } = lookahead;
+    for (let request = parser.next(); request; request = parser.next()) count(lookahead, request, 1);
+    return lookahead;
   }
+}
+
+function count(lookahead: Lookahead, request: Request, change: 1 | -1): void {
+  if (!isBlank(request)) lookahead.commands += change;
+  if (isBlockingWrite(request)) lookahead.blockingWrites += change;
+}
+
+function isBlockingWrite({ command }: Request): boolean {
+  return command.isBlocking && command.effect === 'write';
 }

@@ -47,7 +47,7 @@ export function addSubstitute(draft: Draft, request: Request, reply: Buffer): Ex
 }
 
 /** Loads the scripts that a transaction is going to call. That is impossible once it has begun. */
-export function loadScriptsOf(draft: Draft, requests: readonly Request[]): void {
+export function loadScriptsOf(draft: Draft, requests: Iterable<Request>): void {
   for (const request of requests) {
     const script = missingScript(draft, request);
     if (script && !isOwnEval(draft, script)) load(draft, script);
@@ -57,8 +57,12 @@ export function loadScriptsOf(draft: Draft, requests: readonly Request[]): void 
 /** The requests from `start` to the end of their transaction. */
 export function untilExec(requests: readonly Request[], start: number): readonly Request[] {
   let end = start;
-  while (end < requests.length && !['exec', 'multi'].includes(requests[end]?.command.kind ?? '')) end++;
+  while (end < requests.length && !endsTransaction(requests[end])) end++;
   return requests.slice(start, end);
+}
+
+export function endsTransaction(request: Request | undefined): boolean {
+  return request?.command.kind === 'exec' || request?.command.kind === 'multi';
 }
 
 function nullReply({ session }: Draft): Buffer {

@@ -1,9 +1,9 @@
 import { classifyServerError } from '../../commands/server-errors.ts';
 import { SwitchmasterError } from '../../errors.ts';
 import { isIdle, type Connection, type Dial } from '../connection.ts';
-import type { Args } from '../protocol/request.ts';
+import type { Args, Request } from '../protocol/request.ts';
 import { addInternal, beginBatch, writeBatch, type Draft } from '../sending/batch.ts';
-import { addRewritten, loadScriptsOf, untilExec } from '../sending/rewrite.ts';
+import { addRewritten, endsTransaction, loadScriptsOf } from '../sending/rewrite.ts';
 import type { Engine, Restore } from '../state.ts';
 import type { Session } from './session.ts';
 import { settingCommands, userOf, withOnlyAuth } from './settings.ts';
@@ -28,11 +28,19 @@ export function beginRestore(engine: Engine, connection: Connection, scope: 'ses
   const replay = (args: Args): void => addReplayed(draft, restore, args);
   if (!session.sharesCredentials) addLogout(draft, restore);
   settingCommands(session.settings).forEach(replay);
-  if (reopens)
-    loadScriptsOf(draft, [...sentCommands(session.transaction), ...untilExec(engine.requests.toArray(), 0)]);
+  if (reopens) loadScriptsOf(draft, commandsOfTransaction(engine));
   if (scope === 'session') modeCommands(session).forEach(replay);
   writeBatch(draft, 0);
   return restore;
+}
+
+/** The commands of the open transaction that were sent, and those that are queued. */
+function* commandsOfTransaction({ session, requests }: Engine): Iterable<Request> {
+  yield* sentCommands(session.transaction);
+  for (const request of requests) {
+    if (endsTransaction(request)) return;
+    yield request;
+  }
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Offsets } from '../exchange.ts';
 import { argsOf, type Request } from '../protocol/request.ts';
+import type { RequestQueue } from '../sending/request-queue.ts';
 
 /**
  * Keeps `WAIT` and `WAITAOF` from confirming a write that may have been lost with an earlier connection. The new master
@@ -44,14 +45,14 @@ export class UnconfirmedWrites {
   }
 
   /** Records that acknowledged writes may have been lost. Each queued `WAIT` that would cover one will fail. */
-  lost(queued: readonly Request[] = []): void {
+  lost(queued: Pick<RequestQueue, 'forEach'> = []): void {
     let isLost = this.#hasUnconfirmed;
     this.isLatestLost ||= isLost;
-    for (const request of queued) {
+    queued.forEach((request) => {
       if (isAnsweredWrite(request)) this.#lostWrites.add(request);
       isLost ||= this.#lostWrites.has(request);
       if (request.command.kind === 'wait' && isLost) this.#failedWaits.add(request);
-    }
+    });
   }
 
   /** Whether a `WAIT` behind the queued commands would follow a lost write. */
