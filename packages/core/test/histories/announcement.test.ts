@@ -148,3 +148,27 @@ cases('announcements', [
     actions: [start, '500 hold announced', '2500 release deadline'],
   },
 ]);
+
+const alone = { of: ['s1'] };
+const promotedByLeader = { failover: { stage: 'promoted', candidate: B } } as const;
+
+cases('a leader that is still reconfiguring the replicas', [
+  {
+    title: 'is followed if it is the only sentinel',
+    history: [
+      [0, connected('s1'), reports('s1', A, 1, alone), isMaster(A)],
+      [1000, reports('s1', B, 2, { ...alone, ...promotedByLeader }), isMaster(B)],
+    ],
+    actions: [start, '1000 hold failover', '1000 move A→B announcement'],
+  },
+  {
+    title: 'is not followed if the others are only unreachable',
+    settings: { switchOn: 'announcement' },
+    history: [
+      ...settled,
+      [900, lost('s2'), lost('s3')],
+      [1000, reports('s1', B, 2, promotedByLeader), isMaster(B)],
+    ],
+    actions: [start, '1000 hold failover'],
+  },
+]);

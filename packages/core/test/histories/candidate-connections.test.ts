@@ -8,6 +8,7 @@ import {
   B,
   cases,
   chosen,
+  early,
   isMaster,
   isRefused,
   isReplicaOf,
@@ -105,7 +106,7 @@ test.each<[string, History, Partial<Settings>, string]>([
     '-',
   ],
 ])('connections for clients %s', (_, history, settings, expected) => {
-  const before = runHistory(history, settings).end;
-  const after = runHistory([...history, [200, stage('s1', 'waiting', B)]], settings).end;
+  const before = runHistory(history, { ...early, ...settings }).end;
+  const after = runHistory([...history, [200, stage('s1', 'waiting', B)]], before.settings).end;
   expect(letter(imminentMaster(before, after, 200))).toBe(expected);
 });

@@ -7,6 +7,7 @@ import {
   B,
   announcement as allAnnounce,
   C,
+  early,
   letter,
   keyOf,
   type ObservationAt,
@@ -106,13 +107,13 @@ describe('changes', () => {
   });
 
   test('a stale master includes its age', () => {
-    expect(emitted(promoted, isMaster(A))).toContainEqual({
+    expect(emitted([...promoted, [170, reports('s2', B, 2)]], isMaster(A))).toContainEqual({
       ...{ type: 'stale-master', address: A, master: B, forMs: 30 },
     });
   });
 
   test('a former master that is the master again is no longer monitored as stale', () => {
-    const { end } = runHistory([...promoted, [10_000, aborted('s1'), isMaster(A)]]);
+    const { end } = runHistory([...promoted, [10_000, aborted('s1'), isMaster(A)]], early);
     expect(end.formerMasters.map(({ address }) => letter(address))).toEqual(['B']);
   });
 });
@@ -197,9 +198,9 @@ describe('the phases of a failover', () => {
   test('do not include those of an earlier failover', () => {
     const next: History = [
       [5000, stage('s2', 'selected', C)],
-      [5100, stage('s2', 'waiting', C), isMaster(C)],
+      [5100, stage('s2', 'waiting', C), isMaster(C), reports('s1', C, 3)],
     ];
-    expect(phases([...promoted, allAnnounce, ...next])).toEqual({
+    expect(phases([...promoted, [171, reports('s2', B, 2)], allAnnounce, ...next])).toEqual({
       selectedAt: 5000,
       heldAt: 5000,
       promotedAt: 5100,

@@ -265,7 +265,7 @@ export const chosen: History = [
 export const inSync: History = [...chosen, [103, isMaster(A, 900)], [104, isReplicaOf(B, A, 900)]];
 
 export const defaults: Settings = {
-  switchOn: 'promotion',
+  switchOn: 'announcement',
   holdTimeoutMs: 2000,
   stallTimeoutMs: 10_000,
   holdLeadMs: 10,
@@ -273,6 +273,9 @@ export const defaults: Settings = {
   discoveryTimeoutMs: 300,
   minorityAfterMs: 1000,
 };
+
+/** For a history with an early move. */
+export const early: Partial<Settings> = { switchOn: 'promotion' };
 
 /** Internal changes, which tests ignore. */
 const internalChanges: ReadonlySet<Change['type']> = new Set(['ask', 'fault']);
@@ -348,11 +351,18 @@ interface CaseOptions {
   readonly including?: readonly (typeof optionalActions)[number][];
 }
 
+/** A case holds for both values of `switchOn`, unless it sets one, or expects an early move. */
+function switchOnValues({ settings, actions }: Case): Settings['switchOn'][] {
+  if (settings?.switchOn) return [settings.switchOn];
+  return actions.some((one) => one.endsWith(' promotion')) ? ['promotion'] : ['announcement', 'promotion'];
+}
+
 export function cases(rule: string, table: readonly Case[], { including = [] }: CaseOptions = {}): void {
   const ignored = optionalActions.filter((what) => !including.includes(what));
   describe(rule, () => {
-    test.each(table)('$title', ({ history, settings, actions }) => {
-      const actual = runHistory(history, settings).actions.filter((action) =>
+    const rows = table.flatMap((one) => switchOnValues(one).map((switchOn) => ({ ...one, switchOn })));
+    test.each(rows)('$title ($switchOn)', ({ history, settings, switchOn, actions }) => {
+      const actual = runHistory(history, { ...settings, switchOn }).actions.filter((action) =>
         ignored.every((what) => action.split(' ')[1] !== what),
       );
       expect(actual).toEqual(actions);

@@ -5,6 +5,7 @@ import {
   B,
   C,
   cases,
+  early,
   hasReplicas,
   isDown,
   isMaster,
@@ -56,11 +57,11 @@ test.each<[string, History]>([
   ['overdue', [...promoted, [1700, tick]]],
   ['few-replicas', [...promoted, announcement, [200, hasReplicas(B, 0, true)]]],
 ])('the hold %s is not a phase of the next failover', (kind, history) => {
-  expect(runHistory(history).end.hold?.kind).toBe(kind);
-  const { lastMove } = runHistory([
-    ...history,
-    [1800, reports('s2', C, 3), reports('s3', C, 3), isMaster(C)],
-  ]);
+  expect(runHistory(history, early).end.hold?.kind).toBe(kind);
+  const { lastMove } = runHistory(
+    [...history, [1800, reports('s2', C, 3), reports('s3', C, 3), isMaster(C)]],
+    early,
+  );
   expect(lastMove?.to).toEqual(C);
   expect(lastMove?.phases).not.toHaveProperty('heldAt');
 });

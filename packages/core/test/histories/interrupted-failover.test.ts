@@ -11,6 +11,7 @@ import {
   aborted,
   cases,
   connected,
+  early,
   hasReplicas,
   isDown,
   isMaster,
@@ -129,6 +130,9 @@ cases('an early move', [
 /** A and B are both masters, and traffic has not moved. */
 const unannounced: History = [...settled, [4900, markedDown], ...promotion];
 
+const namesOldMaster = (at: number): History[number] => [at, reports('s2', A), isMaster(A)];
+const leaderCrashes: History = [...unannounced, [6000, lost('s1')], namesOldMaster(9000)];
+
 const deadCandidate: History = [6000, 35_999, 36_000].map((at) => [at, isMaster(A), isDown(B)]);
 
 cases('an unannounced promotion holds traffic', [
@@ -178,32 +182,45 @@ cases('an unannounced promotion holds traffic', [
     actions: [...held, '15000 release confirmed'],
   },
   {
-    title: 'until its leader is lost, and the master is confirmed',
-    history: [...unannounced, [9000, lost('s1'), reports('s2', A)], [9050, isMaster(A)]],
-    actions: [...held, '9050 release confirmed'],
+    title: 'until it is undone, although its leader is lost',
+    history: [...leaderCrashes, [15_000, isReplicaOf(B, A)]],
+    actions: [...held, '15000 release confirmed'],
   },
   {
-    title: 'until its leader is lost, if the master is down',
-    history: [...unannounced, [6000, isDown(A)], [9000, lost('s1')]],
-    actions: [...held, '9000 release confirmed'],
+    title: 'until its leader has restarted, and announces it',
+    history: [...leaderCrashes, [12_000, connected('s1'), reports('s1', B, 2), isMaster(B)]],
+    actions: [...held, '12000 move A→B announcement'],
   },
   {
-    title: 'until its leader is lost, if the candidate is down',
-    history: [...unannounced, [6000, isDown(B)], [9000, lost('s1')]],
-    actions: [...held, '9000 release confirmed'],
+    title: 'until its leader has restarted without it',
+    history: [...leaderCrashes, [12_000, connected('s1'), reports('s1', A), isMaster(A)]],
+    actions: [...held, '12000 release confirmed'],
   },
   {
-    title: 'for 1.5 s after a late promotion whose leader is then lost',
+    title: 'for 30 s if its leader is lost, and nobody undoes it',
+    history: [...leaderCrashes, namesOldMaster(35_099), namesOldMaster(35_100)],
+    actions: [...held, '35100 release confirmed'],
+  },
+  {
+    title: 'for 30 s if its leader is lost together with the candidate',
+    history: [...leaderCrashes, [9100, isDown(B)], namesOldMaster(35_099), namesOldMaster(35_100)],
+    actions: [...held, '35100 release confirmed'],
+  },
+  {
+    title: 'if its leader is lost together with the master, which returns first',
+    history: [...unannounced, [6000, isDown(A), lost('s1')], namesOldMaster(9000), namesOldMaster(20_000)],
+    actions: held,
+  },
+  {
+    title: 'even if only its leader has reached the candidate',
     history: [
       ...settled,
       [5000, stage('s1', 'selected', B)],
-      [6600, stage('s1', 'waiting', B), isMaster(B)],
-      [6650, lost('s1'), isMaster(A)],
-      [8050, reports('s2', A), isMaster(A)],
-      [8100, reports('s2', A)],
-      [9000, tick],
+      [5100, stage('s1', 'waiting', B), isDown(B)],
+      [6000, stage('s1', 'promoted', B), isDown(B)],
+      [20_000, isDown(B)],
     ],
-    actions: [...held, '8100 release confirmed'],
+    actions: held,
   },
   {
     title: 'while no sentinel can say which of the two masters counts',
@@ -226,7 +243,7 @@ test.each<[string, History, number]>([
   ],
   ['after an early move', promoted, 3600],
 ])('a long hold %s is reported once, with its cause', (_, history, reportedAt) => {
-  const { end, faults } = runHistory([...history, [60_000, tick]]);
+  const { end, faults } = runHistory([...history, [60_000, tick]], early);
   expect(faults.filter((at) => at > (end.hold?.heldSince ?? 0) + 100)).toEqual([reportedAt]);
   expect(diagnose('mymaster', end).message).toContain('neither announced nor undone');
 });
@@ -235,7 +252,7 @@ test.each<[string, History]>([
   ['before the move', unannounced],
   ['after an early move', promoted],
 ])('a candidate that fails %s is reported, with the sentinel to reset', (_, history) => {
-  const { end, faults } = runHistory([...history, [9000, isDown(B)], [9500, isDown(B)]]);
+  const { end, faults } = runHistory([...history, [9000, isDown(B)], [9500, isDown(B)]], early);
   expect(faults.at(-1)).toBe(9000);
   expect(diagnose('mymaster', end).message).toMatch(
     /10\.0\.0\.2:6379 is unreachable.*SENTINEL RESET.* s1:26379/,
@@ -253,7 +270,7 @@ test('a hold is not reported for the time in which the process was stalled', () 
 });
 
 test('an early move expires before the next write, even if timers are late', () => {
-  expect(nextHoldAt(runHistory(promoted).end)).toBe(1600);
+  expect(nextHoldAt(runHistory(promoted, early).end)).toBe(1600);
 });
 
 test('late replies of the old master are held back for as long as the traffic', () => {
@@ -266,17 +283,21 @@ test('the candidate is polled at once after a late announcement', () => {
 });
 
 test('the hold for a late announcement is not a phase of the next move', () => {
-  const { lastMove } = runHistory([...promoted, [9000, isMaster(A), aborted('s1')]]);
+  const { lastMove } = runHistory([...promoted, [9000, isMaster(A), aborted('s1')]], early);
   expect(lastMove?.phases).toEqual({ promotedAt: 9000, movedAt: 9000 });
 });
 
 test('an abandoned promotion and a late announcement are not phases of the next failover', () => {
-  const { lastMove } = runHistory([
-    ...settled,
-    [100, lost('s3'), reports('s1', A, 1, { replicas: [listed(B)] }), isMaster(B)],
-    [2000, isReplicaOf(B, A), isMaster(A), publishes('s2', { kind: 'switched', from: A, to: B })],
-    ...promotion,
-  ]);
+  const { lastMove } = runHistory(
+    [
+      ...settled,
+      [100, lost('s3'), reports('s1', A, 1, { replicas: [listed(B)] }), isMaster(B)],
+      [2000, isReplicaOf(B, A), isMaster(A), publishes('s2', { kind: 'switched', from: A, to: B })],
+      [2100, isReplicaOf(B, A)],
+      ...promotion,
+    ],
+    early,
+  );
   expect(lastMove?.phases).toEqual({ selectedAt: 5000, heldAt: 5000, promotedAt: 5100, movedAt: 5100 });
 });
 

@@ -6,6 +6,7 @@ import {
   A,
   B,
   C,
+  early,
   isMaster,
   isRefused,
   listed,
@@ -116,11 +117,13 @@ test.each<
   ['the master was demoted with one byte more than it handed over', handedOver(601), 159, false, false],
   ['the user may not read offsets', [...selected, ...promotion(withoutOffset)], 99, true, true],
 ])('%s', (_, history, acknowledgedThrough, lossless, checked) => {
-  const { lastMove } = runHistory(history);
-  const emitted = lastMove && toEvent(lastMove, 'mymaster', 1, 160, acknowledgedThrough);
-  if (emitted?.type !== 'switch') throw new Error('There was no move.');
-  expect(emitted.event).toMatchObject({ from: A, to: B, lossless });
-  expect(keepsCheckedWrites(emitted.event)).toBe(checked);
+  const announced: History = [...history, [300, reports('s2', B, 2)]];
+  for (const { lastMove } of [runHistory(announced), runHistory(history, early)]) {
+    const emitted = lastMove && toEvent(lastMove, 'mymaster', 1, 160, acknowledgedThrough);
+    if (emitted?.type !== 'switch') throw new Error('There was no move.');
+    expect(emitted.event).toMatchObject({ from: A, to: B, lossless });
+    expect(keepsCheckedWrites(emitted.event)).toBe(checked);
+  }
 });
 
 test('without INFO, the replicas are polled from the start of a failover', () => {

@@ -21,53 +21,63 @@ import {
   type ObservationAt,
 } from './history.ts';
 
-/** The announcement is due at 1670. */
-const leaderLost: History = [...promoted, [1500, lost('s1')], [1650, isMaster(A), isMaster(B)]];
+const lostBefore = (dueAt: number): History => [
+  ...promoted,
+  [1500, lost('s1')],
+  [dueAt - 20, isMaster(A), isMaster(B)],
+];
 
 describe.each([
-  { switchOn: 'promotion', held: [...promotedChanges, '1500 hold leader-lost'], back: 'move B→A undone' },
-  { switchOn: 'announcement', held: [start, '100 hold failover'], back: 'release confirmed' },
-] as const)('with switchOn: $switchOn', ({ switchOn, held, back }) => {
+  {
+    switchOn: 'promotion',
+    dueAt: 1670,
+    held: [...promotedChanges, '1500 hold leader-lost'],
+    back: 'move B→A undone',
+  },
+  { switchOn: 'announcement', dueAt: 30_170, held: [start, '100 hold failover'], back: 'release confirmed' },
+] as const)('with switchOn: $switchOn', ({ switchOn, dueAt, held, back }) => {
   const settings = { switchOn };
+  const leaderLost = lostBefore(dueAt);
+  const at = dueAt + 30;
 
   cases('after the leader is lost, traffic', [
     {
       title: 'returns to the old master once a sentinel names it after the announcement was due',
       settings,
-      history: [...leaderLost, [1700, reports('s2', A, 1, { askedMsAgo: 30 })]],
-      actions: [...held, `1700 ${back}`],
+      history: [...leaderLost, [at, reports('s2', A, 1, { askedMsAgo: 30 })]],
+      actions: [...held, `${at} ${back}`],
     },
     {
       title: 'stays held if that report was requested earlier',
       settings,
-      history: [...leaderLost, [1700, reports('s2', A, 1, { askedMsAgo: 31 })]],
+      history: [...leaderLost, [at, reports('s2', A, 1, { askedMsAgo: 31 })]],
       actions: held,
     },
     {
       title: 'stays held if the only new report names no master',
       settings,
-      history: [...leaderLost, [1700, reports('s2', undefined)]],
-      actions: held,
+      history: [...leaderLost, [at, reports('s2', undefined)]],
+      actions: switchOn === 'promotion' ? held : [...held, `${at} minority`],
     },
     {
       title: 'stays held if the other sentinels disagree',
       settings,
-      history: [...leaderLost, [1700, reports('s3', C), reports('s2', A)]],
+      history: [...leaderLost, [at, reports('s3', C), reports('s2', A)]],
       actions: held,
     },
     {
       title: 'stays held if the other sentinels are cut off too, and time out later',
       settings,
-      history: [...leaderLost, [1700, lost('s2'), lost('s3')], [9000, isMaster(A), isMaster(B)]],
-      actions: [...held, '2700 minority'],
+      history: [...leaderLost, [at, lost('s2'), lost('s3')], [at + 7000, isMaster(A), isMaster(B)]],
+      actions: [...held, `${at + 1000} minority`],
     },
   ]);
 
-  /** The reports at 1700 are from a time when the leader could still announce the promotion. */
+  /** The first reports are from a time when the leader could still announce the promotion. */
   const lostLate: History = [
     ...promoted,
-    [1700, reports('s2', A), reports('s3', A)],
-    [3800, isMaster(A), isMaster(B), lost('s1')],
+    [at, reports('s2', A), reports('s3', A)],
+    [at + 2100, isMaster(A), isMaster(B), lost('s1')],
   ];
 
   test.each([
@@ -77,7 +87,7 @@ describe.each([
     'after a late leader is lost, only a later report ends the hold: asked %i ms ago',
     (askedMsAgo, hold) => {
       expect(runHistory(lostLate, settings).end.hold).toBeDefined();
-      const { end } = runHistory([...lostLate, [3810, reports('s2', A, 1, { askedMsAgo })]], settings);
+      const { end } = runHistory([...lostLate, [at + 2110, reports('s2', A, 1, { askedMsAgo })]], settings);
       expect(end.hold).toEqual(hold);
     },
   );
@@ -85,8 +95,8 @@ describe.each([
   test('the diagnosis says if the other sentinels no longer monitor the master', () => {
     const removed: History = [
       ...leaderLost,
-      [1700, reports('s2', undefined), reports('s3', undefined)],
-      [9000, tick],
+      [at, reports('s2', undefined), reports('s3', undefined)],
+      [at + 7000, tick],
     ];
     const error = diagnose('mymaster', runHistory(removed, settings).end);
     expect(error.message).toContain("No reachable sentinel monitors master 'mymaster', and traffic is held");
@@ -98,12 +108,12 @@ describe.each([
   const queryOf = (sentinel: string): Change => ({ type: 'ask', sentinel: keyOf(sentinel) });
 
   test('the other sentinels are queried when the announcement is due', () => {
-    expect(queriesAt(1669, tick)).toEqual([]);
-    expect(queriesAt(1670, tick)).toEqual([queryOf('s2'), queryOf('s3')]);
+    expect(queriesAt(dueAt - 1, tick)).toEqual([]);
+    expect(queriesAt(dueAt, tick)).toEqual([queryOf('s2'), queryOf('s3')]);
   });
 
   test('a failed query is not repeated at once', () => {
-    expect(queriesAt(1671, queryFails('s2'))).toEqual([queryOf('s3')]);
+    expect(queriesAt(dueAt + 1, queryFails('s2'))).toEqual([queryOf('s3')]);
   });
 });
 
@@ -111,7 +121,7 @@ cases('with holds disabled, traffic', [
   {
     title: 'returns to the old master without waiting for a report',
     settings: { holdTimeoutMs: undefined },
-    history: [...leaderLost, [1670, tick]],
+    history: [...lostBefore(1670), [1670, tick]],
     actions: [start, '170 move A→B promotion', '1670 move B→A undone'],
   },
 ]);

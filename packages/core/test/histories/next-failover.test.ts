@@ -8,6 +8,7 @@ import {
   C,
   aborted,
   cases,
+  early,
   isMaster,
   isReplicaOf,
   keyOf,
@@ -54,10 +55,9 @@ cases('after a stall through two failovers, traffic', [
     actions: [...held, '5020 move A→B announcement', '5020 hold failover'],
   },
   {
-    title: 'is held for the second if its leader already names the candidate',
-    settings: { switchOn: 'announcement' },
+    title: 'skips the first new master if the next leader already names its candidate',
     history: [...bothRead, [5020, reports('s2', C, 3, { failover: { stage: 'promoted', candidate: C } })]],
-    actions: [...held, '5020 move A→B announcement', '5020 hold failover'],
+    actions: held,
   },
   {
     title: 'skips the first new master if the second failover has ended',
@@ -154,11 +154,14 @@ test.each([
   ['the next failover', reports('s2', B, 2, { leading: true }), 5505],
   ['an election for the last one', reports('s2', A, 1, { leading: true }), -Infinity],
 ])('confirmation after a move, if a sentinel has begun %s', (_, report, until) => {
-  const { end } = runHistory([
-    ...settled,
-    [5000, publishes('s2', { kind: 'begun' }), ...first],
-    [5005, report, reports('s1', B, 2), isMaster(B)],
-  ]);
+  const { end } = runHistory(
+    [
+      ...settled,
+      [5000, publishes('s2', { kind: 'begun' }), ...first],
+      [5005, report, reports('s1', B, 2), isMaster(B)],
+    ],
+    early,
+  );
   expect([end.master, confirmUntil(end)]).toEqual([B, until]);
 });
 

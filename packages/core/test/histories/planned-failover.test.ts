@@ -229,8 +229,8 @@ cases('hold, move and release', [
     actions: [start, '100 hold failover'],
   },
   {
-    title: 'the timeout releases traffic once, for the rest of the failover',
-    history: [...settled, [100, stage('s1', 'selected', B)], [11_000, stage('s1', 'waiting', B)]],
+    title: 'the timeout releases traffic until the leader sends the promotion',
+    history: [...settled, [100, stage('s1', 'selected', B)], [11_000, stage('s1', 'promoting', B)]],
     actions: [start, '100 hold failover', '10100 release deadline'],
   },
   {
@@ -311,8 +311,13 @@ cases('a candidate that another sentinel may demote again', [
   },
   {
     title: 'is held only until the timeout if it is demoted',
-    history: [...withFormerMasterB, [182, isReplicaOf(B, A)], [1000, isReplicaOf(B, A)], [9000, tick]],
-    actions: [start, '100 hold failover', '2100 release deadline'],
+    history: [
+      ...withFormerMasterB,
+      [182, isReplicaOf(B, A)],
+      [1000, isReplicaOf(B, A)],
+      [2200, isReplicaOf(B, A)],
+    ],
+    actions: [start, '100 hold failover', '2200 release deadline'],
   },
   {
     title: 'is used immediately if holds are disabled',

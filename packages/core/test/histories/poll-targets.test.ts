@@ -9,6 +9,7 @@ import {
   A,
   B,
   C,
+  early,
   letter,
   connecting,
   connected,
@@ -62,7 +63,7 @@ describe('the config epoch', () => {
       2,
     ],
   ])('%s', (_, history, expected) => {
-    expect(runHistory(history).end.configEpoch).toBe(expected);
+    expect(runHistory(history, early).end.configEpoch).toBe(expected);
   });
 });
 
@@ -128,7 +129,7 @@ describe('the poll targets', () => {
     ['a suspected master is polled immediately', [...settled, [100, suspect(A)]], 'A medium'],
     ['the master of a demoted node is polled', [...settled, [100, isReplicaOf(A, C)]], 'C medium, A medium'],
   ])('%s', (_, history, expected) => {
-    const { end } = runHistory(history);
+    const { end } = runHistory(history, early);
     expect(rates(end, history.at(-1)?.[0] ?? 0)).toBe(expected);
   });
 
@@ -190,6 +191,6 @@ describe('the next deadline', () => {
       1200,
     ],
   ])('%s', (_, history, expected) => {
-    expect(nextTimeout(runHistory(history).end, history.at(-1)?.[0] ?? 0)).toBe(expected);
+    expect(nextTimeout(runHistory(history, early).end, history.at(-1)?.[0] ?? 0)).toBe(expected);
   });
 });

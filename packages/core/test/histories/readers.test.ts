@@ -132,7 +132,11 @@ describe('a node with readers', () => {
       'B',
     ],
     ['it is the master, and a replica is healthy', [...reading, [20, readFrom(A)]], 'A'],
-    ['it follows the former master', [...reading, [20, readFrom(C)], ...promoted.slice(1)], 'C'],
+    [
+      'it follows the former master',
+      [...reading, [20, readFrom(C)], ...promoted.slice(1), [171, reports('s2', B, 2)]],
+      'C',
+    ],
     [
       'it follows another node, and the master does not list it',
       [...reading, [20, lists(A, C), isReplicaOf(B, { host: 'old', port: 6379 })]],

@@ -85,9 +85,9 @@ cases('a master that a majority has replaced', [
       ...replaced,
       [3000, ...threeSentinels.map((one) => lost(one))],
       [60_000, isMaster(A), isDown(B), connected('s3'), reports('s3', C, 0)],
-      [61_000, reports('s3', A, 3)],
+      [61_000, reports('s3', A, 3), isDown(B)],
     ],
-    actions: [start, '100 hold failover', '4000 minority', '61000 release confirmed'],
+    actions: [start, '100 hold failover', '4000 minority', '61000 release deadline'],
   },
   {
     title: 'stays replaced after SENTINEL REMOVE, until it is monitored again',

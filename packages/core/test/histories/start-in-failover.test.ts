@@ -7,6 +7,7 @@ import {
   cases,
   connected,
   connecting,
+  early,
   isMaster,
   isReplicaOf,
   listed,
@@ -46,6 +47,7 @@ cases('a resolver that starts during a failover', [
       [170, isMaster(B)],
       [300, isMaster(B)],
     ],
+    settings: early,
     actions: ['300 start B'],
   },
   {
@@ -106,7 +108,7 @@ cases('a resolver that starts during a failover', [
       [20, reports('s2', B, 2), isMaster(B)],
     ],
     settings: { switchOn: 'announcement' },
-    actions: [start, '0 hold failover', '20 move A→B announcement'],
+    actions: ['20 start B'],
   },
   {
     title: 'ignores the candidate of a superseded failover',

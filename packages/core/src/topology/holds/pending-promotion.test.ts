@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { confirmUntil, isPromotionPending, finishWithinMs } from './pending-promotion.ts';
 import {
   defaults,
+  early,
   promoted,
   publishes,
   runHistory,
@@ -38,5 +39,5 @@ test.each<[title: string, history: History, until: number]>([
   ['after an abort', [...begun, [110, publishes('s1', { kind: 'aborted' })]], -Infinity],
   ['on a provisional master', [...promoted, [200, publishes('s2', { kind: 'begun' })]], -Infinity],
 ])('%s, writes are confirmed until the right time', (_, history, until) => {
-  expect(confirmUntil(runHistory(history).end)).toBe(until);
+  expect(confirmUntil(runHistory(history, early).end)).toBe(until);
 });

@@ -1,5 +1,12 @@
 import { addressKey } from '../../address.ts';
-import { activeFailover, announcementTimeoutMs, isPromotionSent } from '../state/selectors.ts';
+import { unknownLeader } from '../master/unannounced-promotion.ts';
+import {
+  activeFailover,
+  announcementTimeoutMs,
+  areHoldsEnabled,
+  isPromotionSent,
+  promotionSeenAt,
+} from '../state/selectors.ts';
 import type { Failover, Provisional, Topology } from '../state/topology.ts';
 import { holdCauseOf } from './hold-causes.ts';
 
@@ -29,16 +36,53 @@ function candidateWaitMs({ settings }: Topology, failover: Failover): number {
   return usesTls && isPromotionSent(failover) ? tlsStallTimeoutMs : stallTimeoutMs;
 }
 
-/** How long traffic waits for an announcement after the leader is lost. */
+/**
+ * How long traffic waits for the sentinels to undo a promotion whose leader is lost. They need 8 to 20 s, during which a
+ * leader that has saved the promotion can restart and announce it.
+ */
+const undoTimeoutMs = 30_000;
+
+/** When a failover whose leader is lost is given up. */
+export function announcementDueAt(topology: Topology, failover: Failover): number {
+  const { leader, since, sentAt = since } = failover;
+  const seenAt = promotionSeenAt(topology, failover);
+  if (seenAt !== undefined && leader !== unknownLeader && areHoldsEnabled(topology))
+    return seenAt + undoTimeoutMs;
+  return (seenAt ?? sentAt) + announcementWaitMs(topology, failover);
+}
+
+/** How long a lost leader has for its announcement. */
 export function announcementWaitMs({ settings }: Topology, claim: Failover | Provisional): number {
   const isSilent = claim.leaderLost && claim.wasLeaderSilent;
   return Math.max(announcementTimeoutMs, isSilent ? settings.stallTimeoutMs : 0);
 }
 
+/** Whether the wait for a promotion has expired, and no later poll of the candidate has ruled the promotion out. */
+export function awaitsLastPoll(topology: Topology, now: number): boolean {
+  const failover = activeFailover(topology);
+  const cause = failover && holdCauseOf(topology, failover);
+  if (!cause || !topology.hold?.awaitsPromotion || now < cause.since + promotionWaitMs(topology))
+    return false;
+  const expiredAt = topology.holdCauses.find(({ kind }) => kind === 'expired')?.since ?? now;
+  return mayHaveMissedPromotion(topology, failover, expiredAt);
+}
+
+/**
+ * Whether the leader may have sent the promotion, and no poll from `since` on has a reliable result. A candidate that has
+ * been silent can reply to a poll, or close its connection, just as it runs the leader's command.
+ */
+export function mayHaveMissedPromotion({ roles }: Topology, failover: Failover, since: number): boolean {
+  if (failover.promotedAt !== undefined || !(isPromotionSent(failover) || failover.leaderLost)) return false;
+  const role = roles.get(addressKey(failover.candidate));
+  if (role === undefined || role.askedAt < since) return true;
+  const { askedAt, readAt, silentAt = -Infinity } = role;
+  return silentAt < readAt && askedAt < silentAt + steadyMs;
+}
+
 /** False once the candidate has kept its role, or has refused connections, for {@link steadyMs}. */
-function isCandidateSilent({ roles }: Topology, { candidate, since }: Failover): boolean {
+function isCandidateSilent({ roles }: Topology, { candidate, since, sentAt = since }: Failover): boolean {
   const role = roles.get(addressKey(candidate));
   // After a stall, a closed connection is no refusal: the promotion closes all connections.
   if (role === undefined || (role.silentAt ?? -Infinity) >= since) return true;
-  return role.askedAt < Math.max(since, role.since) + steadyMs;
+  return role.askedAt < Math.max(sentAt, role.since) + steadyMs;
 }

@@ -22,6 +22,7 @@ const holdExplanations: Readonly<Record<HoldKind, string>> = {
   announced: 'the new master has not confirmed its role',
   replaced: 'the previous master was replaced, and the new master has not confirmed its role',
   promoted: unannounced,
+  expired: 'a failover is in progress',
   overdue: unannounced,
   returned: 'the sentinels have not confirmed the master since its outage',
   'leader-lost': 'the sentinel that led the failover has disconnected',
