@@ -50,7 +50,7 @@ const stall = (after: string, place: Stall['place'], fields: Partial<Stall> = {}
 const history = (fields: Partial<PlannedHistory>): Omit<PlannedHistory, 'seed'> => ({
   setup: { ...setup, geography: near },
   process: quiet,
-  options: {},
+  options: { switchOn: 'announcement' },
   writers: [stream],
   failovers: [failover()],
   ...fields,
@@ -88,7 +88,7 @@ export const returnWithinStall: Finding = history({
 const withFaults = (nodes: number, lastMs: number, faults: History['faults']): Omit<History, 'seed'> => ({
   setup: { ...setup, nodes },
   process: quiet,
-  options: {},
+  options: { switchOn: 'announcement' },
   writers: [{ ...factory, everyMs: 100 }],
   faults: [...faults, { afterMs: lastMs, fault: { at: 'network', island: [], what: 'heal' } }],
 });
@@ -161,7 +161,6 @@ export const findings = (seed: number): Readonly<Record<string, Finding>> => ({
     failovers: [failover({ resets: [0], lagsMs: laggingB })],
   }),
   'the candidate is not counted after its promotion': history({
-    options: { switchOn: 'announcement' },
     failovers: [failover({ lagsMs: laggingB })],
   }),
   'a ROLE reply from before a stall ends the hold': history({

@@ -11,6 +11,7 @@ import {
   interruptedScript,
 } from './scenarios/interrupted.ts';
 import type { Invariant } from './checkers/invariants.ts';
+import { latePromotionHistories, latePromotionScript } from './scenarios/late-promotion.ts';
 import { plannedHistories, plannedScript } from './scenarios/planned.ts';
 import { silentHostHistories, silentHostScript } from './scenarios/silent-host.ts';
 import { Simulation, type BaseHistory, type Outcome, type RunOptions, type Script } from './simulation.ts';
@@ -61,6 +62,7 @@ export type Kind =
   | 'eviction'
   | 'interrupted'
   | 'host'
+  | 'late'
   | 'partition'
   | 'handover'
   | 'fuzz'
@@ -88,12 +90,13 @@ function simulate<T extends BaseHistory>(
 
 /** See `README.md`. */
 export const kinds: Readonly<Record<Kind, Definition>> = {
-  planned: simulate(50, plannedHistories, realTimings, plannedScript),
+  planned: simulate(47, plannedHistories, realTimings, plannedScript),
   sentinel: simulate(5, histories, shortTimings, sentinelScript),
   start: simulate(8, startHistories, shortTimings, startScript),
   eviction: simulate(2, evictionHistories, shortTimings, evictionScript),
   interrupted: simulate(7, interruptedHistories, outageTimings, interruptedScript),
   host: simulate(3, silentHostHistories, realTimings, silentHostScript),
+  late: simulate(3, latePromotionHistories, realTimings, latePromotionScript),
   partition: simulate(3, partitionHistories, outageTimings, interruptedScript),
   handover: simulate(2, handoverHistories, outageTimings, interruptedScript),
   fuzz: define(20, fuzzHistories, runFuzzHistory),

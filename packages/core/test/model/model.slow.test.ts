@@ -20,6 +20,7 @@ describe('the model', { timeout: 240_000 }, () => {
     ['eviction', 10],
     ['interrupted', 30],
     ['host', 10],
+    ['late', 10],
     ['partition', 10],
     ['handover', 10],
   ] as const)('finds no violation: %s', async (kind, runs) => {
@@ -27,9 +28,14 @@ describe('the model', { timeout: 240_000 }, () => {
     expect(failure?.trace.join('\n')).toBeUndefined();
   });
 
-  test.each(Object.keys(findings(0)))('no longer finds that %s', async (name) => {
+  const replays = Object.keys(findings(0)).flatMap((name) =>
+    (['announcement', 'promotion'] as const).map((switchOn) => [name, switchOn] as const),
+  );
+
+  test.each(replays)('no longer finds that %s (%s)', async (name, switchOn) => {
     for (let seed = 1; seed <= 12; seed++) {
-      const history = { ...findings(seed)[name], seed };
+      const finding = findings(seed)[name];
+      const history = { ...finding, options: { ...finding?.options, switchOn }, seed };
       const kind = 'obstacle' in history ? 'start' : 'planned';
       const { violation } = await kinds[kind].run(history, { subject: realSubject, withTrace: false });
       expect(

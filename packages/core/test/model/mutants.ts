@@ -110,10 +110,20 @@ const ignoringSilence = withStep((before, observation, now) =>
   step({ ...before, settings: { ...before.settings, stallTimeoutMs: 2000 } }, observation, now),
 );
 
+/** A failover without a known leader is given up after 1.5 s. */
+const forgettingLostLeader = withStep((before, observation, now) => {
+  const failover = before.failover?.leaderLost
+    ? { ...before.failover, leader: '', wasLeaderSilent: false }
+    : before.failover;
+  return step({ ...before, failover }, observation, now);
+});
+
 const notCountingCandidate = withStep((before, observation, now) => {
   const [after, changes] = step(before, observation, now);
   return [after.failover && !after.hold ? { ...after, promotableReplicas: 1 } : after, changes];
 });
+
+const movingEarly = { options: { switchOn: 'promotion' } };
 
 const hungCandidate = { cause: 'planned', target: 'candidate', fault: 'freeze', faultAtMs: 0, faultMs: 3800 };
 
@@ -284,6 +294,7 @@ export const mutants: readonly Mutant[] = [
     what: 'an early move never expires',
     breaks: 'traffic survives',
     kind: 'interrupted',
+    fixed: movingEarly,
     seed: 7,
     subject: withStep((before, observation, now) => {
       const provisional = before.provisional && { ...before.provisional, expiresAt: Infinity };
@@ -316,6 +327,7 @@ export const mutants: readonly Mutant[] = [
     what: "a leader on the master's host is followed at the promotion",
     breaks: 'no move is undone',
     kind: 'eviction',
+    fixed: movingEarly,
     subject: rewritingObservations((observation) => {
       if (observation.type === 'report')
         return { ...observation, report: { ...observation.report, peers: [] } };
@@ -340,13 +352,14 @@ export const mutants: readonly Mutant[] = [
     what: 'traffic moves early to a candidate that a sentinel will demote again',
     breaks: 'no write is lost',
     kind: 'planned',
+    fixed: movingEarly,
     subject: rewritingReports(() => ({ undemoted: [] })),
   },
   {
     what: 'a report from before the selection allows an early move to a former master',
     breaks: 'no write is lost',
     kind: 'planned',
-    fixed: stallAtSecondSelection,
+    fixed: { ...stallAtSecondSelection, ...movingEarly },
     // Without `isMaster`, `mayBeDemotedAgain()` has only `undemoted`, which is outdated after a stall.
     subject: rewritingReports(({ replicas }) => ({
       replicas: replicas.map(({ ...copy }) => {
@@ -478,7 +491,14 @@ export const mutants: readonly Mutant[] = [
     breaks: 'no write is lost',
     kind: 'interrupted',
     fixed: { ...hungCandidate, target: 'leader', isAtSave: true, faultMs: 3000, startMs: -400 },
-    subject: ignoringSilence,
+    subject: forgettingLostLeader,
+  },
+  {
+    what: 'traffic returns to the old master before a leader has restarted with its promotion',
+    breaks: 'no release after the promotion',
+    kind: 'late',
+    fixed: { target: 'leader', fault: 'crash', phase: '+promoted-slave', limitMs: 10_000 },
+    subject: forgettingLostLeader,
   },
   {
     what: 'a silent leader is not awaited if the node on its host is silent too',
@@ -487,10 +507,7 @@ export const mutants: readonly Mutant[] = [
     subject: {
       ...realSubject,
       awaitsAnnouncement: ({ failover, ...topology }, successor) =>
-        awaitsAnnouncement(
-          { ...topology, failover: failover && { ...failover, wasLeaderSilent: false } },
-          successor,
-        ),
+        awaitsAnnouncement({ ...topology, failover: failover && { ...failover, leader: '' } }, successor),
     },
   },
   {

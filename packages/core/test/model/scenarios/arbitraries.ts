@@ -54,7 +54,7 @@ export function baseHistory(
     }) as fc.Arbitrary<Setup>,
     process: fc.record({ busy: fc.constant(0), isPollOrdered: fc.boolean(), splitsReplies: fc.boolean() }),
     options: fc.record({
-      switchOn: fc.constantFrom('promotion', 'promotion', 'announcement'),
+      switchOn: fc.constantFrom('announcement', 'announcement', 'promotion'),
       node: fc.constantFrom(undefined, undefined, { tls: {} }),
       ...options,
     }),

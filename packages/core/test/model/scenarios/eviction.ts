@@ -14,7 +14,7 @@ export interface EvictionHistory extends BaseHistory {
 }
 
 export const evictionHistories: fc.Arbitrary<EvictionHistory> = fc.record({
-  ...faultyHistory({ sharesHosts: fc.constant(true) }, { switchOn: fc.constant('promotion') }),
+  ...faultyHistory({ sharesHosts: fc.constant(true) }),
   startMs: between(-1000, 1000),
   leaderStopMs: between(0, 1500),
   masterStopMs: between(0, 1500),

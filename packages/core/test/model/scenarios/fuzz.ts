@@ -115,7 +115,7 @@ const anyObservation: fc.Arbitrary<Observation> = fc.oneof(
 
 export const fuzzHistories: fc.Arbitrary<FuzzHistory> = fc.record({
   settings: fc.record({
-    switchOn: fc.constantFrom('promotion', 'promotion', 'announcement'),
+    switchOn: fc.constantFrom('announcement', 'announcement', 'promotion'),
     holdTimeoutMs: fc.constantFrom(2000, 2000, 400, 5000, undefined),
     onMinority: fc.constantFrom('continue', 'hold'),
   }),
