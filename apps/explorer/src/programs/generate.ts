@@ -89,6 +89,7 @@ function optionsFor(client: ClientName, random: Random, seed: number): Options {
       random,
     ),
     ...flagsFrom(isRaw ? { reconnect: 0.75, halfWrites: 0.1 } : { pipelines: 0.3 }, random),
+    ...flagsFrom({ awaitsAnnouncement: 0.67 }, random),
   };
 }
 

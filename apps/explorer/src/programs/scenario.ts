@@ -7,6 +7,7 @@ export type ClientName = (typeof clientNames)[number];
  * - `halfWrites`: the last command of each group reaches the stream in two writes.
  * - `cold`: faults can begin before the first connection.
  * - `warned`: a sentinel has announced a failover.
+ * - `awaitsAnnouncement`: traffic moves a second after the promotion, as by default. Otherwise it moves early.
  * - `hasStalled`: the process has had an event-loop stall.
  * - `noAcks`: no replica confirms a write.
  * - `slowReplica`: the replica that serves reads is behind, but by less than `afterWriteMs`.
@@ -20,6 +21,7 @@ export type Flag =
   | 'halfWrites'
   | 'cold'
   | 'warned'
+  | 'awaitsAnnouncement'
   | 'hasStalled'
   | 'noAcks'
   | 'slowReplica';

@@ -1,8 +1,11 @@
+import type { MoveReason } from '@switchmaster/core';
 import { clock } from '../time.ts';
 import type { Node } from './node.ts';
 import type { World } from './world.ts';
 
 export type Phase = (world: World) => Promise<void> | void;
+
+const announcementMs = 1100;
 
 function together(...phases: readonly Phase[]): Phase {
   return async (world) => {
@@ -17,22 +20,36 @@ function together(...phases: readonly Phase[]): Phase {
 const warn: Phase = (world) => world.warn();
 const hold: Phase = (world) => world.hold();
 const release: Phase = ({ resolver }) => resolver.release();
-const promote: Phase = (world) => world.promote('all');
-const promoteLagging: Phase = (world) => world.promote('confirmed');
+const promote: Phase = together((world) => world.promote('all'), awaitAnnouncement);
+const promoteLagging: Phase = together((world) => world.promote('confirmed'), awaitAnnouncement);
 const lose: Phase = (world) => world.lose();
 const drop: Phase = together(({ master }) => master.resetConnections(), lose);
+
+/** Lets a second pass between the promotion and the move, if the schedule's gap is long enough. */
+function awaitAnnouncement({ options, resolver }: World): void {
+  if (options.awaitsAnnouncement && resolver.isHeld) clock.after(announcementMs, () => {});
+}
+
+function reasonOfMove({ options }: World): MoveReason {
+  return options.awaitsAnnouncement ? 'announcement' : 'promotion';
+}
 
 function move(lossless: boolean): Phase {
   return (world) => {
     const at = performance.timeOrigin + clock.now;
-    const phases = { selectedAt: at - 100, heldAt: at - 50, promotedAt: at, movedAt: at };
-    world.announce({ reason: 'promotion', phases, lossless });
+    const promotedAt = world.options.awaitsAnnouncement ? at - announcementMs : at;
+    const phases = { selectedAt: promotedAt - 100, heldAt: promotedAt - 50, promotedAt, movedAt: at };
+    world.announce({ reason: reasonOfMove(world), phases, lossless });
   };
 }
 
 const moveAfterOutage: Phase = (world) => {
   const at = performance.timeOrigin + clock.now;
-  world.announce({ reason: 'promotion', phases: { downAt: at - 1000, movedAt: at }, lossless: false });
+  world.announce({
+    reason: reasonOfMove(world),
+    phases: { downAt: at - 1000, movedAt: at },
+    lossless: false,
+  });
 };
 
 const moveAfterDemotion: Phase = (world) => {
@@ -129,10 +146,10 @@ export const faults: Readonly<Record<string, readonly Phase[]>> = {
   announced: [warn, hold, promote, move(true)],
   announcedLagging: [warn, hold, promoteLagging, together(lose, move(false))],
   announcedAbort: [warn, hold, release],
-  longHold: [warn, hold, together(promote, allow(1100)), helloToOldMaster, move(true)],
+  longHold: [warn, hold, together(promote, allow(announcementMs)), helloToOldMaster, move(true)],
   stalledLongHold: [
     together(stall, promote),
-    together(hold, endStall, allow(1100)),
+    together(hold, endStall, allow(announcementMs)),
     helloToOldMaster,
     move(true),
   ],
