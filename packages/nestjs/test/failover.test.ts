@@ -107,7 +107,7 @@ describe('every client library', () => {
             ),
           );
           const moved = lines.filter((line) =>
-            /^log mymaster: the master changed from .*: a replica was promoted\. Commands were held for \d+ ms\.$/.test(
+            /^log mymaster: the master changed from .*: the sentinels announced a new master\. Commands were held for \d+ ms\.$/.test(
               line,
             ),
           );
