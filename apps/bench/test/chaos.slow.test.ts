@@ -9,7 +9,7 @@ test('two episodes on a real cluster violate no invariant', async () => {
   const summary = await runChaos(options, ({ number }) => reported.push(number));
   expect(summary).toMatchObject({ seed: 3, episodes: 2, violations: [] });
   expect(reported).toEqual([0, 1]);
-  for (const client of ['ioredis', 'node-redis', 'cache-manager']) {
+  for (const client of ['ioredis', 'ioredis-promotion', 'node-redis', 'cache-manager']) {
     expect(summary.clients[client]).toMatchObject({ lostWithoutCrash: 0, hung: 0 });
     expect(summary.clients[client]?.acknowledged).toBeGreaterThan(100);
   }

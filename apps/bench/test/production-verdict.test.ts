@@ -40,7 +40,7 @@ test.each([
 ])('judges %s', (_, result, expected) => expect(violationsOf(result).join()).toMatch(expected));
 
 test.each([
-  ['frozen-leader', 1, 20],
+  ['frozen-leader', 1, 0],
   ['frozen-leader', 2, 0],
   ['frozen-leader', 3, 0],
   ['late-restart', 1, 20],

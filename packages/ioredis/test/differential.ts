@@ -1,3 +1,4 @@
+import type { ResolverOptions } from '@switchmaster/core';
 import { ofIoredis, type ClientOptions, type DifferentialHarness } from '@switchmaster/testing/differential';
 import { Redis, type RedisOptions } from 'ioredis';
 import { Redis as Redis5 } from 'ioredis5';
@@ -15,7 +16,11 @@ const optionsOf = ({ database: db = 0, repeat, ...others }: ClientOptions) => ({
 });
 
 /** Compares a plain client with one from `createRedis()`. */
-function withCreateRedis(name: string, library: Library): DifferentialHarness {
+function withCreateRedis(
+  name: string,
+  library: Library,
+  switchOn?: ResolverOptions['switchOn'],
+): DifferentialHarness {
   return {
     name,
     options: [
@@ -33,7 +38,7 @@ function withCreateRedis(name: string, library: Library): DifferentialHarness {
       connect: (options) =>
         ofIoredis(
           createRedis(
-            { name: deployment.name, sentinels: deployment.sentinels },
+            { name: deployment.name, sentinels: deployment.sentinels, switchOn },
             { ...optionsOf(options), client: library },
           ),
         ),
@@ -74,10 +79,19 @@ const libraries = {
   iovalkey: Valkey as unknown as Library,
 };
 
-/** All clients, by the name that `pnpm chaos differential --client` takes. */
-export const harnesses: Readonly<Record<string, DifferentialHarness>> = Object.fromEntries(
-  Object.entries(libraries).flatMap(([name, library]) => [
-    [name, withCreateRedis(name, library)],
-    [`${name}-flag`, withPreloadHook(name, library)],
-  ]),
+export const withEarlyMove: DifferentialHarness = withCreateRedis(
+  "ioredis6 with switchOn: 'promotion'",
+  Redis,
+  'promotion',
 );
+
+/** All clients, by the name that `pnpm chaos differential --client` takes. */
+export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
+  ...Object.fromEntries(
+    Object.entries(libraries).flatMap(([name, library]) => [
+      [name, withCreateRedis(name, library)],
+      [`${name}-flag`, withPreloadHook(name, library)],
+    ]),
+  ),
+  'ioredis6-promotion': withEarlyMove,
+};

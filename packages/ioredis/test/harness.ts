@@ -1,4 +1,10 @@
-import { createResolver, createSentinelSet, type Resolver, type SentinelSet } from '@switchmaster/core';
+import {
+  createResolver,
+  createSentinelSet,
+  type Resolver,
+  type ResolverOptions,
+  type SentinelSet,
+} from '@switchmaster/core';
 import { isFullRun } from '@switchmaster/test-support/test-level';
 import {
   adapterConformance,
@@ -29,9 +35,9 @@ export function conformance(
   name: string,
   library: ClientConstructor<Client>,
   scenarios: ConformanceOptions['scenarios'] = isFullRun ? 'client' : 'brief',
-  cluster: ConformanceOptions['cluster'] = {},
+  { cluster, switchOn }: Pick<ConformanceOptions, 'cluster'> & Pick<ResolverOptions, 'switchOn'> = {},
 ): void {
-  adapterConformance({ describe, it }, harness(name, library as Library), {
+  adapterConformance({ describe, it }, harness(name, library as Library, switchOn), {
     scenarios,
     cluster,
     // Prints timings on request. No test depends on them.
@@ -41,10 +47,14 @@ export function conformance(
   });
 }
 
-function harness(name: string, library: Library): ConformanceHarness<Resolver, SentinelSet> {
+function harness(
+  name: string,
+  library: Library,
+  switchOn: ResolverOptions['switchOn'],
+): ConformanceHarness<Resolver, SentinelSet> {
   return {
     name,
-    createResolver,
+    createResolver: (options) => createResolver({ ...options, switchOn }),
     createSentinelSet,
     connect: async (resolver, { role }) => wrap(createRedis(resolver, { client: library, role })),
     rotations: {

@@ -31,7 +31,7 @@ async function untilFailoverEnds(cluster: Cluster, leader: ClusterSentinel): Pro
 }
 
 test.for([
-  ['candidate', 'promotion', defaultTiltMs],
+  ['candidate', 'announcement', defaultTiltMs],
   // With the default TILT, the promotion is undone after traffic has moved, which can lose writes.
   ['leader', 'promotion', 1000],
   ['leader', 'announcement', defaultTiltMs],

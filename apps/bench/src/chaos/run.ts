@@ -13,9 +13,10 @@ export interface ChaosOptions {
   readonly rate: number;
 }
 
-/** One client per adapter. */
+/** One client per adapter, and one with the early move. */
 const adapterClients = {
   ioredis: 'switchmaster-ioredis6',
+  'ioredis-promotion': 'switchmaster-ioredis6-promotion',
   'node-redis': 'switchmaster-node-redis6',
   'cache-manager': 'switchmaster-cache-deletes',
 };

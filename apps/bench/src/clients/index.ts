@@ -13,7 +13,7 @@ import { glide, plainGlide } from './valkey-glide.ts';
 
 const builtIn = 'built-in Sentinel support';
 const builtInTuned = `${builtIn}, with short timeouts and retries`;
-const announcement = { switchOn: 'announcement' } as const;
+const promotion = { switchOn: 'promotion' } as const;
 const replicas = { readReplicas: true };
 
 /** All client configurations, in table order. */
@@ -42,7 +42,7 @@ export const clientSpecs: readonly ClientSpec[] = [
       ...ours('switchmaster-proxy', 'ioredis 6 behind @switchmaster/proxy', plainIoredis('ioredis6')),
       startProxy: startOurProxy,
     },
-    ours('switchmaster-ioredis6-announcement', "switchOn: 'announcement'", ioredis('ioredis6', announcement)),
+    ours('switchmaster-ioredis6-promotion', "switchOn: 'promotion'", ioredis('ioredis6', promotion)),
     ours('switchmaster-ioredis6-replicas', '`readReplicas`', ioredis('ioredis6', {}, replicas)),
     ours('switchmaster-ioredis6-minority', "onMinority: 'hold'", ioredis('ioredis6', { onMinority: 'hold' })),
     ours('switchmaster-ioredis6-durable', '`durable`', ioredis('ioredis6', {}, { durable: { replicas: 1 } })),

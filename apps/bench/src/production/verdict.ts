@@ -9,14 +9,12 @@ import type { RoundResult } from './round.ts';
 
 export const counters = ['lost', 'duplicated', 'rejected', 'closed', 'missed'] as const;
 
-/** An early move lasts 1.5 s. The rest allows for the writes that were queued before it, and for a late timer. */
+/** A master that restarts during the election can accept writes until the resolver learns of the failover. */
 const maxLostSeconds = 2;
 
 /** How many acknowledged writes a client may lose. Clients write at a steady rate, so a queue counts with its age. */
-function maxLostIn({ round: { kind, hasMinReplicas, leaderDistance }, rate }: RoundResult): number {
-  if (isPlanned(kind)) return 0;
-  // The candidate has no replica. And with a leader on the master's host, clients wait for the announcement.
-  if (kind === 'frozen-leader' && (hasMinReplicas || leaderDistance === 0)) return 0;
+function maxLostIn({ round: { kind }, rate }: RoundResult): number {
+  if (isPlanned(kind) || kind === 'frozen-leader') return 0;
   return isInterrupted(kind) ? maxLostSeconds * rate : Infinity;
 }
 
