@@ -43,7 +43,7 @@ export async function measureFault(
   const runsByClient = new Map<string, Run[]>(clients.map(({ name }) => [name, []]));
   for (let run = 1; run <= runs; run++)
     for (const group of groupsOf(scenario, clients)) {
-      // The switchmaster clients leave the old master at the promotion, so only runs with other clients wait
+      // The switchmaster clients stop writing to the old master before the promotion, so only runs with other clients wait
       // for the demotion. If a switchmaster client stayed on the old master, its later writes would still
       // count as lost.
       const demotes = scenario.demotes === true && group.some(({ kind }) => kind !== 'ours');

@@ -39,11 +39,12 @@ export const headlineRows: Readonly<Record<string, string>> = {
   'ioredis6-tuned': 'ioredis, tuned',
   'switchmaster-node-redis6-sentinel': '**node-redis with switchmaster**',
   'node-redis6': 'node-redis',
+  'switchmaster-ioredis6-promotion': "ioredis with `switchOn: 'promotion'` (can lose writes)",
 };
 
-/** Tuning affects only failovers. */
+/** Tuning and `switchOn` affect only failovers. */
 export const serviceRows: Readonly<Record<string, string>> = Object.fromEntries(
-  Object.entries(headlineRows).filter(([name]) => name !== 'ioredis6-tuned'),
+  Object.entries(headlineRows).filter(([name]) => !/-(tuned|promotion)$/.test(name)),
 );
 
 export const failoverRows: Readonly<Record<string, string>> = {

@@ -1,7 +1,9 @@
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import type { Cluster } from '@switchmaster/testing';
 
 /** Node.js flags that run a TypeScript file against the sources of the workspace packages. */
 export const fromSource: readonly string[] = ['--conditions=@switchmaster/source', '--import=tsx'];
@@ -51,15 +53,25 @@ export async function startSwitchmaster(
   };
 }
 
+type Deployment = Pick<Cluster, 'name' | 'sentinels'>;
+
 /** Starts `switchmaster guard`. Resolves once it has found the master. */
-export async function startGuard(
-  {
-    name,
-    sentinels,
-  }: { readonly name: string; readonly sentinels: readonly { host: string; port: number }[] },
-  flags: readonly string[] = [],
-): Promise<CliProcess> {
-  const addresses = sentinels.map(({ host, port }) => `${host}:${port}`).join(',');
-  const args = ['guard', '--name', name, '--sentinel', addresses, ...flags];
+export async function startGuard(deployment: Deployment, flags: readonly string[] = []): Promise<CliProcess> {
+  const args = ['guard', ...flagsOf(deployment), ...flags];
   return await startSwitchmaster(args, (line) => line.includes('the master is'));
+}
+
+/** Runs `switchmaster switchover`. Rejects if it fails. */
+export async function switchOver(deployment: Deployment): Promise<void> {
+  await promisify(execFile)(process.execPath, [
+    ...fromSource,
+    program,
+    'switchover',
+    '--yes',
+    ...flagsOf(deployment),
+  ]);
+}
+
+function flagsOf({ name, sentinels }: Deployment): string[] {
+  return ['--name', name, '--sentinel', sentinels.map(({ host, port }) => `${host}:${port}`).join(',')];
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ClusterNode, ClusterOptions } from '@switchmaster/testing';
 import type { Mode } from './messages.ts';
-import { startGuard } from './cli-process.ts';
+import { startGuard, switchOver } from './cli-process.ts';
 
 /** A fault, and how long the clients are observed after it. */
 export interface Scenario {
@@ -181,6 +181,17 @@ export const scenarios: readonly Scenario[] = [
     },
     needsOwnServers: false,
     minMs: 5000,
+  },
+  {
+    ...planned,
+    id: 'S20',
+    title: 'switchover',
+    action: 'switchmaster switchover',
+    isOptIn: true,
+    // The pause of the master also delays the sentinels' pings.
+    cluster: { downAfterMs: 5000 },
+    prepare: async (cluster) => void (await cluster.settled()),
+    fault: (cluster) => switchOver(cluster),
   },
 ];
 
