@@ -13,6 +13,9 @@ import { validate } from '@switchmaster/core/internal';
 import * as glide from '@valkey/valkey-glide';
 import type { GlideClientConfiguration } from '@valkey/valkey-glide';
 
+/** Outlasts a planned failover whose new master waits up to 15 s for a replica (`min-replicas-to-write`). */
+const defaultMasterTimeoutMs = 20_000;
+
 const addressOptions = ['addresses', 'addressResolver', 'nodeDiscoveryMode', 'readOnly'] as const;
 
 /** GLIDE's own options, without those that say where to connect. */
@@ -23,7 +26,7 @@ export type GlideOptions = Omit<GlideClientConfiguration, (typeof addressOptions
    * Default: `false`, at most once.
    */
   readonly repeat?: boolean | undefined;
-  /** How long a command waits while there is no master, in milliseconds. Default: 10000. */
+  /** How long a command waits while there is no master, in milliseconds. Default: 20000. */
   readonly masterTimeoutMs?: number | undefined;
   /** Acknowledges a write only when replicas have confirmed it. Otherwise it is rejected with the code `IN_DOUBT`. */
   readonly durable?: DurableWriteOptions | undefined;
@@ -55,7 +58,7 @@ export function streamOptionsOf(
     // GLIDE allows 500 ms.
     blockingGraceMs: 400,
     inFlight: validate.flag(options.repeat, 'repeat', false) ? 'resend' : 'reject',
-    masterTimeoutMs: validate.duration(options.masterTimeoutMs, 'masterTimeoutMs', 10_000),
+    masterTimeoutMs: validate.duration(options.masterTimeoutMs, 'masterTimeoutMs', defaultMasterTimeoutMs),
     durable: durable && parseDurable(durable, 'master'),
     ...(readFrom !== 'primary' && { readReplicas: { afterWriteMs: Number.MIN_VALUE }, replicaCommands }),
     ...(readReplicas && { readReplicas: { afterWriteMs: parseReadReplicas(readReplicas, 'master') } }),

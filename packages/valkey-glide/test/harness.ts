@@ -5,7 +5,7 @@ import * as library from '@valkey/valkey-glide';
 import { createGlideClient, type GlideOptions } from '../src/index.ts';
 import './quiet.ts';
 
-/** On a busy machine, the sentinels can take longer than the default of 10 s to end an outage. */
+/** On a busy machine, the sentinels can take longer than the default of 20 s to end an outage. */
 const masterTimeoutMs = 60_000;
 
 export function connectGlide(
