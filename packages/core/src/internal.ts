@@ -18,7 +18,13 @@ export {
 } from './options/client-hints.ts';
 export { defaultCommandTimeoutMs } from './options/deployment.ts';
 export { settingsFromEnv } from './options/environment.ts';
-export { failoverOptionNames, pickFailoverOptions, type FailoverOptions } from './options/failover.ts';
+export {
+  failoverOptionNames,
+  hookOptionNames,
+  pickFailoverOptions,
+  pickHookOptions,
+  type FailoverOptions,
+} from './options/failover.ts';
 export { clientOptionNames, replacementFor } from './options/hints.ts';
 export { ignoredUrls } from './options/ignored-variables.ts';
 export { checkDeploymentKeys, checkFirstArgument, resolverNames } from './options/names.ts';

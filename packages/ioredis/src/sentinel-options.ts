@@ -6,7 +6,7 @@ import {
   type NodeAddress,
   type ResolverOptions,
 } from '@switchmaster/core';
-import { pickFailoverOptions, validate, type FailoverOptions } from '@switchmaster/core/internal';
+import { pickHookOptions, validate, type FailoverOptions } from '@switchmaster/core/internal';
 import { credentialsIn } from './credentials.ts';
 import type { PreferredSlaves } from './preferred-slaves.ts';
 
@@ -40,6 +40,7 @@ type Server = NonNullable<ResolverOptions['node']>;
 /** ioredis' names for the resolver's options, for error messages. */
 export const optionNames: Readonly<Record<string, string>> = {
   mapAddress: 'natMap',
+  commandTimeoutMs: 'SWITCHMASTER_TIMEOUT_MS',
   'node.username': 'username',
   'node.password': 'password',
   'node.tls': 'tls` with `enableTLSForSentinelMode',
@@ -74,7 +75,7 @@ export function resolverOptions(
       ...dns,
     },
     mapAddress: natMap ? addressMapper(natMap) : undefined,
-    ...pickFailoverOptions(options),
+    ...pickHookOptions(options),
   };
 }
 

@@ -1,7 +1,7 @@
 import { closedPort } from '@switchmaster/test-support/closed-port';
 import { expectWarnings, warningsOf } from '@switchmaster/test-support/warnings';
 import { Redis } from 'ioredis';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { sourceFor } from '../src/register/leases.ts';
 import { patchClass } from '../src/register/patch-class.ts';
 import { SentinelConnector } from '../src/register/sentinel-connector.ts';
@@ -20,6 +20,11 @@ test('a class is patched only once', () => {
   expect(lines).toEqual([expect.stringMatching(/^first follows the master 'mymaster'/)]);
 });
 
+function setTimeoutVariable(value: string): void {
+  vi.stubEnv('SWITCHMASTER_TIMEOUT_MS', value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+}
+
 describe('the failover options', () => {
   class Patched extends Redis {}
   patchClass(Patched as never, 'ioredis', () => {});
@@ -37,7 +42,6 @@ describe('the failover options', () => {
     { onMinority: 'hold' },
     { discoveryTimeoutMs: 900 },
     { connectTimeoutMs: 900 },
-    { commandTimeoutMs: 900 },
   ])('%j reaches a resolver that only equal clients share', (own) => {
     const { options } = create(own);
     expect(resolverOptions(options)).toMatchObject(own);
@@ -54,10 +58,25 @@ describe('the failover options', () => {
   test('`sentinelCommandTimeout` causes a warning only if it exceeds the timeout in effect', () => {
     const warningsFor = (options: object): string[] => warningsOf(() => create(options));
     expect(warningsFor({ sentinelCommandTimeout: 1000 })).toEqual([]);
-    expect(warningsFor({ sentinelCommandTimeout: 5000, commandTimeoutMs: 5000 })).toEqual([]);
     expect(warningsFor({ sentinelCommandTimeout: 5000 })).toEqual([
-      expect.stringMatching(/^`sentinelCommandTimeout` is ignored.* 1000 ms.*`commandTimeoutMs`/),
+      expect.stringMatching(/^`sentinelCommandTimeout` is ignored.* 1000 ms.*`SWITCHMASTER_TIMEOUT_MS`/),
     ]);
+    setTimeoutVariable('6000');
+    expect(warningsFor({ sentinelCommandTimeout: 6000 })).toEqual([]);
+  });
+
+  test("the resolver's timeout comes from the environment, and not from the application's `commandTimeoutMs`", () => {
+    expectWarnings(/^`commandTimeoutMs` is ignored(?!.*Move it).*`commandTimeout`/);
+    const { options } = create({ commandTimeoutMs: 15_000 });
+    expect(resolverOptions(options).commandTimeoutMs).toBeUndefined();
+    setTimeoutVariable('2000');
+    expect(resolverOptions(options)).toMatchObject({ commandTimeoutMs: 2000, connectTimeoutMs: 2000 });
+  });
+
+  test('an invalid timeout in the environment gets the default, and the hook still applies', () => {
+    expectWarnings(/`SWITCHMASTER_TIMEOUT_MS` is ignored.*'2s'/);
+    setTimeoutVariable('2s');
+    expect(create({}).options.Connector).toBe(SentinelConnector);
   });
 
   test('an invalid one gets the default, and the hook still applies', () => {

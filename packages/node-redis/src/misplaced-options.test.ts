@@ -26,7 +26,7 @@ test.each<[string, (options: object) => unknown, string]>([
   ['prefer', sentinelWith, 'Use createClient'],
   ['switchOn', (nodeClientOptions) => sentinelWith({ nodeClientOptions }), 'to the top level'],
   [
-    'commandTimeoutMs',
+    'connectTimeoutMs',
     (sentinelClientOptions) => sentinelWith({ sentinelClientOptions }),
     'to the top level',
   ],

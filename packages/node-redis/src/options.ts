@@ -13,7 +13,7 @@ export interface SwitchmasterClientOptions {
    * Resolves a write only after replicas confirm it, so that it survives a master crash. Rejects unconfirmed
    * writes.
    */
-  readonly durable?: DurableWriteOptions | undefined;
+  readonly durable?: boolean | DurableWriteOptions | undefined;
   /** Sends reads to a replica, except for a short time after the client's own writes. Default: `false`. */
   readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
 }
@@ -87,6 +87,14 @@ export interface ClientConfig {
 
 /** As in node-redis. */
 export const defaultConnectTimeoutMs = 5000;
+
+/** The default wait for a master. node-redis' own timeouts end before a failover does. */
+export const defaultWaitMs = 60_000;
+
+/** Whether the application has set a timeout for commands. `undefined` turns it off in node-redis. */
+export function hasTimeout({ commandOptions }: Pick<ClientOptions, 'commandOptions'>): boolean {
+  return 'timeout' in { ...commandOptions };
+}
 
 export function hasAddress({ url, socket }: ClientOptions): boolean {
   return (url ?? socket?.host ?? socket?.port ?? socket?.path) !== undefined;

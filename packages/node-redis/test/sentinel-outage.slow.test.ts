@@ -29,7 +29,7 @@ async function startOutage(
   await before?.(sentinel, node);
   await node.refuse();
   node.dropConnections();
-  await eventually(() => !sentinel.isReady);
+  await eventually(() => !sentinel.getMasterNode());
   return [sentinel, node];
 }
 

@@ -24,7 +24,7 @@ async function transfer(from: Sentinel, to: Sentinel): Promise<void> {
 async function kill(sentinel: Sentinel, cluster: Cluster): Promise<() => Promise<void>> {
   const master = await cluster.master();
   await cluster.kill(master);
-  await eventually(() => !sentinel.isReady);
+  await eventually(() => !sentinel.getMasterNode());
   return () => cluster.restart(master);
 }
 

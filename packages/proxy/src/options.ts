@@ -39,7 +39,7 @@ export interface ProxyOptions {
    */
   readonly lendCredentials?: boolean | undefined;
   /** Acknowledges a write only when replicas have confirmed it. Otherwise the client gets an `IN_DOUBT` error. */
-  readonly durable?: DurableWriteOptions | undefined;
+  readonly durable?: boolean | DurableWriteOptions | undefined;
   /** Sends the reads of clients at `listen` to a replica, except shortly after their own writes. Default: `false`. */
   readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
   /** The maximum number of connected clients. Further clients get an error and are closed. Default: 10000. */
@@ -107,7 +107,7 @@ export function parseProxyOptions(options: ProxyOptions): ProxySettings {
     status: status === undefined ? undefined : parseListenAddress(status, 'status', host),
     tls: tls && parseTls(tls),
     lendCredentials: validate.flag(options.lendCredentials, 'lendCredentials', false),
-    durable: durable && parseDurable(durable, 'master'),
+    durable: durable ? parseDurable(durable, 'master') : undefined,
     readReplicas: readReplicas && { afterWriteMs: parseReadReplicas(readReplicas, 'master') },
     maxClients: validate.count(options.maxClients, 'maxClients', 10_000),
     maxHeldBytes: validate.count(options.maxHeldBytes, 'maxHeldBytes', 256 * 1024 * 1024),

@@ -29,7 +29,7 @@ export type GlideOptions = Omit<GlideClientConfiguration, (typeof addressOptions
   /** How long a command waits while there is no master, in milliseconds. Default: 20000. */
   readonly masterTimeoutMs?: number | undefined;
   /** Acknowledges a write only when replicas have confirmed it. Otherwise it is rejected with the code `IN_DOUBT`. */
-  readonly durable?: DurableWriteOptions | undefined;
+  readonly durable?: boolean | DurableWriteOptions | undefined;
   /**
    * Reads from a replica, except shortly after the client's own writes. With `readFrom`, reads go to a replica even
    * then.
@@ -59,7 +59,7 @@ export function streamOptionsOf(
     blockingGraceMs: 400,
     inFlight: validate.flag(options.repeat, 'repeat', false) ? 'resend' : 'reject',
     masterTimeoutMs: validate.duration(options.masterTimeoutMs, 'masterTimeoutMs', defaultMasterTimeoutMs),
-    durable: durable && parseDurable(durable, 'master'),
+    durable: durable ? parseDurable(durable, 'master') : undefined,
     ...(readFrom !== 'primary' && { readReplicas: { afterWriteMs: Number.MIN_VALUE }, replicaCommands }),
     ...(readReplicas && { readReplicas: { afterWriteMs: parseReadReplicas(readReplicas, 'master') } }),
     prefer: readFrom.startsWith('AZ') && clientAz ? sameZone(clientAz) : undefined,

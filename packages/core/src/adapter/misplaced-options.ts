@@ -33,9 +33,13 @@ export function warnOfResolverOptions(
   const values = valuesOf(source);
   for (const name of names.filter((one) => !isInEffect(fieldsOf(options)[one], values[one])))
     warnIgnoredOnce(
-      `\`${name}\` is ignored among the client's options, because it is an option of the resolver. ${fix(name)}`,
+      `\`${name}\` is ignored among the client's options, because it is an option of the resolver. ${name === 'commandTimeoutMs' ? timeoutFix : fix(name)}`,
     );
 }
+
+/** Moved to the resolver, a value that is meant for commands would delay the detection of a dead connection. */
+const timeoutFix =
+  "To limit how long a command waits, set ioredis' `commandTimeout`, node-redis' `commandOptions.timeout` or GLIDE's `requestTimeout`.";
 
 function fixFor(source: Resolver | Deployment, name: string): string {
   if (['url', 'sentinels', 'nodes'].includes(name)) return 'Remove it: the resolver supplies the address.';

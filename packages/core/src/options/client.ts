@@ -26,7 +26,7 @@ export interface DurableOptions {
    * up, so a replica that stops blocks the client for up to `timeoutMs`. Default: 1.
    */
   readonly replicas?: number | 'all' | undefined;
-  /** How long to wait for the acknowledgments, in milliseconds. Default 500. */
+  /** How long to wait for the acknowledgments, in milliseconds. Default 10,000, which outlasts a failover. */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -44,12 +44,13 @@ export interface ParsedDurable {
  *
  * @throws SwitchmasterError `INVALID_OPTION`.
  */
-export function parseDurable(durable: DurableOptions, role: ConnectRole): ParsedDurable {
+export function parseDurable(option: DurableOptions | true, role: ConnectRole): ParsedDurable {
   assertMasterRole(role, 'durable');
+  const durable = option === true ? {} : option;
   knownKeys(durable, '`durable`', ['replicas', 'timeoutMs']);
   return {
     replicas: durable.replicas === 'all' ? 'all' : count(durable.replicas, 'durable.replicas', 1),
-    timeoutMs: duration(durable.timeoutMs, 'durable.timeoutMs', 500),
+    timeoutMs: duration(durable.timeoutMs, 'durable.timeoutMs', 10_000),
   };
 }
 

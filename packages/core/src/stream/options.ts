@@ -45,7 +45,7 @@ export interface FailoverStreamOptions {
    */
   readonly masterTimeoutMs?: number | undefined;
   /** Delays the reply to each write until replicas have acknowledged the write. */
-  readonly durable?: DurableOptions | undefined;
+  readonly durable?: boolean | DurableOptions | undefined;
   /** Sends reads to a replica, except shortly after the client's own writes. */
   readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
   /** Returns the client's current credentials. Used when a new server refuses the password that the client sent earlier. */
@@ -181,7 +181,7 @@ export function parseStreamOptions(
     reconnect: flag(options.reconnect, 'reconnect', false),
     masterTimeoutMs:
       masterTimeoutMs === undefined ? undefined : duration(masterTimeoutMs, 'masterTimeoutMs', 0),
-    durable: durable && parseDurable(durable, role),
+    durable: durable ? parseDurable(durable, role) : undefined,
     recentWrites:
       afterWriteMs === undefined
         ? undefined

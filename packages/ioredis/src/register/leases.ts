@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ResolverLease } from '@switchmaster/core/adapter';
-import { pickFailoverOptions } from '@switchmaster/core/internal';
+import { pickHookOptions } from '@switchmaster/core/internal';
 import { graceMs, type ResolverSource } from '../connector/source.ts';
 import { SharedCredentials } from '../credentials.ts';
 import { resolverOptions, sentinelAddresses, type SentinelOptions } from '../sentinel-options.ts';
@@ -53,6 +53,6 @@ function resolverRelevant(
     sentinelTLS,
     natMap,
     family,
-    ...pickFailoverOptions(all),
+    ...pickHookOptions(all),
   };
 }

@@ -3,8 +3,8 @@ import { renameOptionsInError } from '@switchmaster/core/adapter';
 import {
   debug,
   defaultCommandTimeoutMs,
-  failoverOptionNames,
-  pickFailoverOptions,
+  hookOptionNames,
+  pickHookOptions,
   warnIgnoredOnce,
   warnOfResolverOptions,
 } from '@switchmaster/core/internal';
@@ -52,7 +52,7 @@ export function patchClass(Class: RedisClass, library: string, log: Log): boolea
 
 const placement = {
   // Applications and libraries often pass their own configuration on, with its `url`.
-  applied: [...libraryNames, ...failoverOptionNames, 'url'],
+  applied: [...libraryNames, ...hookOptionNames, 'url'],
   fix: (): string =>
     'The preload hook does not take it. Use createRedis(), and pass it in the first argument.',
 };
@@ -83,10 +83,10 @@ function replaceConnector(client: ConstructingClient, library: string, log: Log)
 
 /** A shorter timeout needs no warning, because the resolver queries all sentinels at once. */
 function warnOfSentinelTimeout(options: SentinelClientOptions): void {
-  const { commandTimeoutMs = defaultCommandTimeoutMs } = pickFailoverOptions(options);
+  const { commandTimeoutMs = defaultCommandTimeoutMs } = pickHookOptions(options);
   if ((options.sentinelCommandTimeout ?? 0) > commandTimeoutMs)
     warnIgnoredOnce(
       `\`sentinelCommandTimeout\` is ignored, and sentinels must reply within ${commandTimeoutMs} ms. ` +
-        'If they need longer, set `commandTimeoutMs` beside it.',
+        'If they need longer, set the environment variable `SWITCHMASTER_TIMEOUT_MS`.',
     );
 }

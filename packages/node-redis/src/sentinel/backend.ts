@@ -1,6 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import { isSwitchmasterError, type NodeAddress } from '@switchmaster/core';
 import { renameOptionsInError, ResolverLease } from '@switchmaster/core/adapter';
+import { hookOptionNames } from '@switchmaster/core/internal';
 import type { Command, LeaseBackend } from '../internals.ts';
 import { clientClosedError, respOf, type Library } from '../library.ts';
 import { Connections, type NodeType } from './connections.ts';
@@ -9,8 +10,9 @@ import { warnOfMisplacedOptions, warnOfSocketOptions } from './misplaced-options
 import type { NodeConnection } from './node-connection.ts';
 import {
   optionNames,
+  optionNamesInHook,
   parseSentinelOptions,
-  withoutIgnoredOptions,
+  optionsForHook,
   type SentinelConfig,
   type SentinelOptions,
 } from './options.ts';
@@ -55,9 +57,9 @@ export class Backend implements LeaseBackend<LeaseHandle> {
   constructor(library: Library, options: SentinelOptions, owner: BackendOwner, kind: BackendKind) {
     this.#isClient = kind === 'client';
     this.#library = library;
-    this.#config = parseSentinelOptions(this.#isClient ? options : withoutIgnoredOptions(options));
+    this.#config = parseSentinelOptions(this.#isClient ? options : optionsForHook(options));
     this.#resolverLease = new ResolverLease(this.#config.resolver);
-    warnOfMisplacedOptions(options, this.#config.resolver);
+    warnOfMisplacedOptions(options, this.#config.resolver, this.#isClient ? undefined : hookOptionNames);
     warnOfSocketOptions(options);
     this.#owner = owner;
     this.keyPrefix = this.#config.keyPrefix;
@@ -75,13 +77,14 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     return this.#connections?.master.client.isOpen ?? false;
   }
 
+  /** As in node-redis, it stays `true` in an outage, because commands then wait for the next master. */
   get isReady(): boolean {
-    return this.#connections?.master.client.isReady ?? false;
+    return this.isOpen && this.connections.master.hasBeenReady;
   }
 
   get masterNode(): NodeAddress | undefined {
     const master = this.#resolverLease.current?.topology.master;
-    return this.isReady && master ? this.#dialedAddress(master) : undefined;
+    return this.#isConnected && master ? this.#dialedAddress(master) : undefined;
   }
 
   /** The number of connections to each replica. */
@@ -106,7 +109,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     try {
       await connections.connect();
     } catch (cause) {
-      const error = renameOptionsInError(cause as Error, optionNames);
+      const error = renameOptionsInError(cause as Error, this.#optionNames);
       // If `destroy()` and `connect()` were called in the meantime, leave the newer connections alone.
       if (this.#connections === connections) this.#detach()?.destroy(error);
       throw error;
@@ -154,6 +157,14 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     return handle.release();
   }
 
+  get #optionNames(): typeof optionNames {
+    return this.#isClient ? optionNames : optionNamesInHook;
+  }
+
+  get #isConnected(): boolean {
+    return this.#connections?.master.client.isReady ?? false;
+  }
+
   #openConnections(): Connections {
     if (!this.isOpen) throw clientClosedError(this.#library);
     return this.connections;
@@ -175,7 +186,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
       clientSideCache: owner.clientSideCache,
       onError: (type, error, isLoss) => this.#emitError(type, error, isLoss),
       // While the main connection is down too, its own events report the outage.
-      onSubscriberEvent: (event) => this.#isClient && this.isReady && owner.emit(event),
+      onSubscriberEvent: (event) => this.#isClient && this.#isConnected && owner.emit(event),
       onMasterChange: (node) => owner.emit('topology-change', { type: 'MASTER_CHANGE', node }),
     });
     for (const event of forwardedEvents)
@@ -188,7 +199,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
    * connection, only with `passthroughClientErrorEvents`, which is the default for a client.
    */
   #emitError(type: NodeType, cause: Error, isLoss: boolean): void {
-    const error = renameOptionsInError(cause, optionNames);
+    const error = renameOptionsInError(cause, this.#optionNames);
     this.#owner.emit('client-error', { type, node: this.#resolverLease.current?.topology.master, error });
     const isWanted =
       (this.#config.emitsClientErrors ?? this.#isClient) || (!isLoss && isSwitchmasterError(error));

@@ -9,7 +9,11 @@ function fix(name: string): string {
 }
 
 /** Warns of the resolver options that a sentinel object does not apply. `resolver` has those that it does. */
-export function warnOfMisplacedOptions(options: Partial<SentinelOptions>, resolver: ResolverOptions): void {
+export function warnOfMisplacedOptions(
+  options: Partial<SentinelOptions>,
+  resolver: ResolverOptions,
+  ownNames: readonly string[] = failoverOptionNames,
+): void {
   const { nodeClientOptions, sentinelClientOptions } = options;
   // The resolver gets the credentials through a function.
   const inEffect = {
@@ -20,7 +24,7 @@ export function warnOfMisplacedOptions(options: Partial<SentinelOptions>, resolv
   // `prefer` reaches the stream of each client, but the replica pool chooses its own replicas.
   const readsReplicas = Boolean(({ ...nodeClientOptions, ...options } as Reads).readReplicas);
   const applied = ['name', 'url', ...(readsReplicas ? ['prefer'] : [])];
-  warnOfResolverOptions(options, inEffect, { applied: [...applied, ...failoverOptionNames], fix });
+  warnOfResolverOptions(options, inEffect, { applied: [...applied, ...ownNames], fix });
   warnOfResolverOptions(nodeClientOptions, inEffect, { applied, fix });
   warnOfResolverOptions(sentinelClientOptions, inEffect, { applied: ['name'], fix });
 }

@@ -21,6 +21,7 @@ export interface NodeConnectionOptions {
  */
 export class NodeConnection {
   readonly client: Client;
+  hasBeenReady = false;
   readonly #options: NodeConnectionOptions;
   readonly #waiting = new Backlog();
   #timer: NodeJS.Timeout | undefined;
@@ -31,7 +32,7 @@ export class NodeConnection {
     this.#options = options;
     let wasReady = false;
     ownEvents(client).on('ready', () => {
-      wasReady = true;
+      this.hasBeenReady = wasReady = true;
       this.#sendWaiting();
     });
     ownEvents(client).on('error', (error: Error) => {

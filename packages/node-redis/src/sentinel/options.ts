@@ -1,6 +1,6 @@
 import type { LookupFunction } from 'node:net';
 import { SwitchmasterError, type NodeAddress, type ResolverOptions } from '@switchmaster/core';
-import { failoverOptionNames, pickFailoverOptions } from '@switchmaster/core/internal';
+import { failoverOptionNames, pickFailoverOptions, pickHookOptions } from '@switchmaster/core/internal';
 import { ClientIdentity, isStreaming, type CredentialOptions } from '../credentials.ts';
 import { defaultConnectTimeoutMs } from '../options.ts';
 import type { SentinelFailoverOptions } from './failover-options.ts';
@@ -64,6 +64,11 @@ export const optionNames: Readonly<Record<string, string>> = {
   'sentinel.tls': 'sentinelClientOptions.socket.tls',
 };
 
+export const optionNamesInHook: Readonly<Record<string, string>> = {
+  ...optionNames,
+  commandTimeoutMs: 'SWITCHMASTER_TIMEOUT_MS',
+};
+
 /**
  * The options that exist only for a sentinel object. `name` is not listed, because a client has an option
  * `name` too.
@@ -107,12 +112,12 @@ export function liftClientOptions(options: SentinelOptions): SentinelOptions {
  * For the preload hook. node-redis ignores all client options at the top level. The others still apply here, because an
  * application's data may already be in that `database`.
  */
-export function withoutIgnoredOptions(options: SentinelOptions): SentinelOptions {
+export function optionsForHook(options: SentinelOptions): SentinelOptions {
   const kept: object = pick(
     options,
     (name, value) => name !== 'url' && (name !== 'RESP' || value !== undefined),
   );
-  return kept as SentinelOptions;
+  return { ...(kept as SentinelOptions), commandTimeoutMs: undefined, ...pickHookOptions(options) };
 }
 
 /** node-redis retries discovery once a second. */

@@ -63,7 +63,7 @@ export function registerProxy(program: Command, context: Context): void {
     )
     .option(
       '--durable-timeout-ms <ms>',
-      'how long --durable waits before it replies with IN_DOUBT (default: 500)',
+      'how long --durable waits before it replies with IN_DOUBT (default: 10000)',
       parseCount,
     )
     .option('--read-replicas', "send reads to a replica, except for a second after the client's own write")
