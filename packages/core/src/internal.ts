@@ -62,6 +62,7 @@ export {
   inDoubtError,
   maxResends,
 } from './commands/resend-policy.ts';
+export { isHarmlessToResend } from './commands/harmless-resends.ts';
 export { isServerControl } from './commands/server-controls.ts';
 export { commandInfo } from './commands/table.ts';
 export { isPromotionExpected } from './event-loop/event-loop-lag.ts';

@@ -7,13 +7,14 @@ export interface Command {
   /** Whether it belongs to a pipeline that has its own `MULTI` and `EXEC`. */
   readonly inTransaction?: boolean;
   readonly promise: Promise<unknown>;
+  getKeys(): unknown[];
   resolve(reply: unknown): void;
   reject(error: Error): void;
   /** Called each time the command is written to a connection. */
   toWritable(connection: object): string | Uint8Array;
 }
 
-export type PendingCommand = Pick<Command, 'name' | 'args' | 'resolve' | 'reject'>;
+export type PendingCommand = Pick<Command, 'name' | 'args' | 'getKeys' | 'resolve' | 'reject'>;
 
 /** An entry in one of ioredis' queues. The commands of a pipeline have a `stream`. */
 export interface QueuedCommand {
@@ -65,11 +66,16 @@ export interface RedisClass {
   };
 }
 
-type Flag = 'autoResendUnfulfilledCommands' | 'autoResubscribe' | 'enableOfflineQueue' | 'monitor';
+type Flag = 'autoResubscribe' | 'enableOfflineQueue' | 'monitor';
 
 /** The options that the patches read, which ioredis tests for truthiness. The public type `Client` does not name them. */
 export function optionsOf(client: Client): Partial<Record<Flag, unknown>> {
   return client.options;
+}
+
+/** The commands that were written to the stream, and have no reply. None are known of a client that is not patched. */
+export function pendingCommands(client: Client | undefined): PendingCommand[] {
+  return client?.commandQueue.toArray().map(({ command }) => command) ?? [];
 }
 
 /** The commands that wait for the next connection. */

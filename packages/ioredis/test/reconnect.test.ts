@@ -64,7 +64,7 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
 
   test('a command that controls the server is not resent, unlike the rest of its pipeline', async () => {
     const { cluster, master, untilBlocked } = await startWithMaster();
-    const redis = track(createRedis(resolverOf(cluster), { client }));
+    const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: true }));
     const id = await redis.client('ID');
     const replies = redis.pipeline().blpop('jobs', 0).client('UNBLOCK', id).ping().exec();
     await untilBlocked();
@@ -101,7 +101,7 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     'a sent transaction is in doubt if its WATCH was %s',
     async (watch) => {
       const { cluster, master } = await startWithMaster();
-      const redis = track(createRedis(resolverOf(cluster), { client }));
+      const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: true }));
       await (watch === 'answered' ? redis.watch('n') : redis.ping());
       redis.stream.pause();
       if (watch === 'in flight') void redis.watch('n');
@@ -165,7 +165,7 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
 
   test('a write that has run is in doubt if its resend is refused', async () => {
     const { cluster, master } = await startWithMaster();
-    const redis = track(createRedis(resolverOf(cluster), { client }));
+    const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: true }));
     await redis.ping();
     redis.stream.pause();
     const result = redis.incr('n').catch((error: unknown) => error);
@@ -177,7 +177,7 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
 
   test('an EXEC that has run without its reply is in doubt, and not reported as discarded', async () => {
     const { cluster, master } = await startWithMaster();
-    const redis = track(createRedis(resolverOf(cluster), { client }));
+    const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: true }));
     await redis.ping();
     await Promise.all([redis.multi({ pipeline: false }), redis.incr('n')]);
     redis.stream.pause();

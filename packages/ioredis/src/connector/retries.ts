@@ -60,12 +60,13 @@ export class Retries implements RetryPolicy {
 
   /**
    * A planned failover must not reject the queued commands. ioredis checks `maxRetriesPerRequest` directly after it has
-   * called `retryStrategy`, and offers no hook there, so the option is disabled until the next microtask.
+   * called `retryStrategy`, and offers no hook there, so a negative value disables the limit until the next microtask.
    */
   #skipRetryLimitOnce(): 0 {
     const options = this.#options;
     const { maxRetriesPerRequest } = options;
-    options.maxRetriesPerRequest = null;
+    // Not `null`, which would resend every write.
+    if (typeof maxRetriesPerRequest === 'number') options.maxRetriesPerRequest = -1;
     void Promise.resolve().then(() => Object.assign(options, { maxRetriesPerRequest }));
     return 0;
   }

@@ -14,8 +14,10 @@ import {
   type Command,
   type QueuedCommand,
 } from '../internals.ts';
+import { harmfulResends } from './harmful-resends.ts';
 import { logDecision, rejectBecause } from './log-decision.ts';
 import { limitResends } from './resend-limit.ts';
+import { resendModeOf } from './resend-mode.ts';
 
 /*
  * When a connection closes, ioredis moves the commands without a reply to `prevCommandQueue`, and treats them all alike.
@@ -33,9 +35,9 @@ const possiblyRun = new WeakSet<Command>();
 const settledQueues = new WeakSet<object>();
 
 /**
- * Handles the commands that were in flight when a connection closed. By default ioredis resends them all. With
- * `autoResendUnfulfilledCommands: false` it would drop them, so those that never reached a server are requeued here,
- * and the others are rejected with `IN_DOUBT`.
+ * Handles the commands that were in flight when a connection closed. ioredis resends those that stay in its queue.
+ * With `autoResendUnfulfilledCommands: false` it would drop them, so those that never reached a server are requeued
+ * here, and the others are rejected with `IN_DOUBT`.
  */
 export function settleInFlight(client: Client): void {
   const options = optionsOf(client);
@@ -46,8 +48,18 @@ export function settleInFlight(client: Client): void {
   for (const { command } of sentPart(queue.toArray(), unsent)) markPossiblyRun(command);
   limitResends(client);
   rejectServerControls(client);
-  if (options.autoResendUnfulfilledCommands)
-    return debug && logResends(queue.toArray(), '`autoResendUnfulfilledCommands` is on');
+  const mode = resendModeOf(client.options);
+  if (mode === 'all') return debug && logResends(queue.toArray(), '`autoResendUnfulfilledCommands` is on');
+  if (mode === 'harmless') {
+    const harmful = harmfulResends(
+      queue
+        .toArray()
+        .map(({ command }) => command)
+        .filter(mayHaveRun),
+    );
+    rejectInDoubt(client, 'it may have run, and is not safe to repeat', (command) => harmful.has(command));
+    return debug && logResends(queue.toArray(), 'it is safe to repeat');
+  }
   const kept: QueuedCommand[] = [];
   for (let item = queue.shift(); item; item = queue.shift()) {
     const { command, select } = item;
@@ -68,16 +80,21 @@ function logResends(items: readonly QueuedCommand[], rule: string): void {
 
 /** A command such as `SHUTDOWN` or `CLIENT KILL` was meant for the previous server. */
 function rejectServerControls(client: Client): void {
-  const rejected = takeInFlight(
+  rejectInDoubt(
     client,
+    'it was meant for the previous server',
     (command) =>
       mayHaveRun(command) && !command.inTransaction && isServerControl(command.name, command.args[0]),
   );
-  if (rejected.length === 0) return;
-  // ioredis would wait for the missing command before it writes the rest of its pipeline.
-  for (const item of client.prevCommandQueue?.toArray() ?? []) Reflect.set(item, 'stream', undefined);
-  for (const command of rejected)
-    rejectBecause('it was meant for the previous server', command, inDoubtError(command.name));
+}
+
+function rejectInDoubt(client: Client, reason: string, matches: (command: Command) => boolean): void {
+  const items = client.prevCommandQueue?.toArray() ?? [];
+  // ioredis would wait for a missing command before it writes the rest of its pipeline.
+  const incomplete = new Set(items.filter(({ command }) => matches(command)).map(({ stream }) => stream));
+  for (const item of items) if (incomplete.has(item.stream)) Reflect.set(item, 'stream', undefined);
+  for (const command of takeInFlight(client, matches))
+    rejectBecause(reason, command, inDoubtError(command.name));
 }
 
 /** For a client that has ended. ioredis forgets these commands if a handshake has failed since, so they would never settle. */

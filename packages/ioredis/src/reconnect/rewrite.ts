@@ -2,6 +2,7 @@ import { withRemainingTimeout } from '@switchmaster/core/adapter';
 import { BlockingOrder, commandInfo, type BlockingTimer } from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
 import { logDecision } from './log-decision.ts';
+import { enforceTimeout } from './timeouts.ts';
 import { isInTransaction, onSettled, ping, transactionRewriter, type Rewriter } from './transactions.ts';
 
 /** ioredis passes a command to `sendCommand()` again when it takes the command from a queue. */
@@ -16,6 +17,7 @@ const blockingOrders = new WeakMap<object, BlockingOrder>();
 export function attachRewriter(client: object, command: Command & { [wasIssued]?: true }): void {
   if (command[wasIssued]) return;
   command[wasIssued] = true;
+  enforceTimeout(client, command);
   const { name, kind, isBlocking } = commandInfo(command.name);
   if (kind === 'data' && !isBlocking && !isInTransaction(client)) return;
   let rewrite = transactionRewriter(client, command, name);

@@ -1,0 +1,25 @@
+import { Command } from 'ioredis';
+import { expect, test } from 'vitest';
+import type { PendingCommand } from '../internals.ts';
+import { harmfulResends } from './harmful-resends.ts';
+
+test.each([
+  ['get a, set b 1, incr c, publish c m', 'get a, set b 1, publish c m'],
+  ['incr a, get a, set a 1', 'get a, set a 1'],
+  ['get a, set a 1, incr a', ''],
+  ['get a, mset a 1 b 1, incr b', ''],
+  ['set a 1, rename a b', ''],
+  ['set a 1, set b 1, eval script 1 b', 'set a 1'],
+  ['ping, get a, flushdb', 'ping'],
+  ['scan 0, del a', ''],
+  ['get a, watch b, multi, set b 1, publish c m, exec, get b', 'get a, get b'],
+  ['set a 1, exec, watch a', 'watch a'],
+  ['multi, incr a, discard, ping', 'ping'],
+])('of "%s", these are resent: "%s"', (lines, resent) => {
+  const commands = lines.split(', ').map((line) => {
+    const [name = '', ...args] = line.split(' ');
+    return Object.assign(new Command(name, args) as unknown as PendingCommand, { line });
+  });
+  const harmful = harmfulResends(commands);
+  expect(commands.flatMap((one) => (harmful.has(one) ? [] : one.line)).join(', ')).toBe(resent);
+});

@@ -1,0 +1,56 @@
+import { commandInfo, isHarmlessToResend } from '@switchmaster/core/internal';
+import type { PendingCommand } from '../internals.ts';
+
+/** What the commands that are not resent may have changed. */
+interface Changes {
+  readonly keys: Set<string>;
+  /** Whether one of them names no key, like `FLUSHDB`. */
+  hasUnknownKeys: boolean;
+  /** Whether one of them is an `EXEC`, which has ended every `WATCH`. */
+  hasExec: boolean;
+}
+
+/**
+ * Of the commands that may have run, in their order, returns those that must not be resent:
+ * - a command that is not harmless to resend;
+ * - every command of a transaction, with its `WATCH`;
+ * - a command that precedes such a write to one of its keys, because its resend would follow that write.
+ */
+export function harmfulResends<Command extends PendingCommand>(commands: readonly Command[]): Set<Command> {
+  const harmful = new Set<Command>();
+  const later: Changes = { keys: new Set(), hasUnknownKeys: false, hasExec: false };
+  let isInTransaction = false;
+  for (const command of commands.toReversed()) {
+    const { kind } = commandInfo(command.name);
+    if (kind === 'exec' || kind === 'discard') isInTransaction = true;
+    if (isInTransaction || !isHarmlessToResend(command.name, command.args) || isOvertaken(command, later)) {
+      harmful.add(command);
+      record(command, later);
+    }
+    if (kind === 'multi') isInTransaction = false;
+  }
+  return harmful;
+}
+
+function isOvertaken(command: PendingCommand, later: Changes): boolean {
+  const { kind, effect, name } = commandInfo(command.name);
+  if (kind === 'watch') return later.hasExec;
+  if (effect !== 'read' && effect !== 'write' && kind !== 'scan' && name !== 'xread') return false;
+  const keys = keysOf(command);
+  return (
+    later.hasUnknownKeys || (keys.length > 0 ? keys.some((key) => later.keys.has(key)) : later.keys.size > 0)
+  );
+}
+
+function record(command: PendingCommand, later: Changes): void {
+  const { kind, effect } = commandInfo(command.name);
+  if (kind === 'exec') later.hasExec = true;
+  if (kind === 'exec' || effect !== 'write') return;
+  const keys = keysOf(command);
+  later.hasUnknownKeys ||= keys.length === 0;
+  for (const key of keys) later.keys.add(key);
+}
+
+function keysOf(command: PendingCommand): string[] {
+  return command.getKeys().map(String);
+}

@@ -1,0 +1,79 @@
+import { SwitchmasterError } from '@switchmaster/core';
+import { commandInfo } from '@switchmaster/core/internal';
+import type { Command } from '../internals.ts';
+import { logDecision } from './log-decision.ts';
+import { ping } from './transactions.ts';
+
+/*
+ * When `commandTimeout` or `blockingTimeout` expires, ioredis settles the command, but leaves it in its queue and sends
+ * it on the next connection. Its caller has given up by then, so `PING` is written in its place. That keeps the
+ * pipelines of ioredis complete, and the replies in their order.
+ */
+
+/** Shared by the commands of a pipelined transaction, so that it is dropped as a whole. */
+interface Deadline {
+  hasExpired: boolean;
+}
+
+interface Owner {
+  readonly options?: { readonly commandTimeout?: unknown; readonly blockingTimeout?: unknown };
+}
+
+const timeoutMessage = 'Command timed out';
+
+/** A command such as `SUBSCRIBE` or `QUIT` is still sent, because it only sets the state that the application wants. */
+const droppedKinds: ReadonlySet<string> = new Set(['data', 'script', 'scan', 'wait']);
+
+/** The deadline of the pipelined transaction that a client is issuing. */
+const openTransactions = new WeakMap<Owner, Deadline>();
+
+/**
+ * Keeps a command from running after its timeout. A write that has been sent by then gets the code `IN_DOUBT`.
+ * Call this once for each command.
+ */
+export function enforceTimeout(client: Owner, command: Command): void {
+  const { commandTimeout, blockingTimeout } = client.options ?? {};
+  if (typeof commandTimeout !== 'number' && !blockingTimeout) return;
+  const { kind, effect, isBlocking } = commandInfo(command.name);
+  const transaction =
+    command.inTransaction || kind === 'exec' ? transactionDeadline(client, command) : undefined;
+  const deadline = transaction ?? { hasExpired: false };
+  const isDropped = transaction !== undefined || droppedKinds.has(kind);
+  const [reject, toWritable] = [command.reject.bind(command), command.toWritable.bind(command)];
+  let wasSent = false;
+  command.toWritable = (connection) => {
+    if (deadline.hasExpired) return drop(command);
+    wasSent = true;
+    return toWritable(connection);
+  };
+  command.reject = (error) => {
+    if (error.message !== timeoutMessage) return reject(error);
+    deadline.hasExpired = isDropped;
+    reject(wasSent && effect === 'write' ? new SwitchmasterError('IN_DOUBT', timeoutMessage) : error);
+  };
+  if (isBlocking && !transaction) expireOnResolve(command, deadline);
+}
+
+function drop(command: Command): string {
+  logDecision('skip', command, 'it has timed out');
+  // The timer of a transaction's last command may not have fired yet.
+  command.reject(new Error(timeoutMessage));
+  return ping;
+}
+
+/** ioredis does not mark the `EXEC` of a pipeline as `inTransaction`. */
+function transactionDeadline(client: Owner, { inTransaction }: Command): Deadline | undefined {
+  const deadline = openTransactions.get(client) ?? (inTransaction ? { hasExpired: false } : undefined);
+  if (deadline && inTransaction) openTransactions.set(client, deadline);
+  else openTransactions.delete(client);
+  return deadline;
+}
+
+/** `blockingTimeout` resolves a command with `null`. If it ran later, it would take an item that nobody receives. */
+function expireOnResolve(command: Command, deadline: Deadline): void {
+  const resolve = command.resolve.bind(command);
+  command.resolve = (reply) => {
+    deadline.hasExpired = true;
+    resolve(reply);
+  };
+}

@@ -1,0 +1,191 @@
+import { once } from 'node:events';
+import { createResolver, type Resolver } from '@switchmaster/core';
+import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
+import type { Redis } from 'ioredis';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { createRedis, sentinelConnection } from '../src/index.ts';
+import { libraries } from './harness.ts';
+import { controlFailover, resolverOf, startTestCluster, track } from './support.ts';
+
+let cluster: Cluster;
+let resolver: Resolver;
+let master: Awaited<ReturnType<Cluster['settled']>>;
+
+beforeAll(async () => {
+  cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
+  master = await cluster.settled();
+  resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+});
+beforeEach(async () => void (await master.command('FLUSHALL')));
+afterAll(() => resolver.close().then(() => cluster.stop()));
+
+/** The reply to each call, or the code of its error. */
+function outcomesOf(calls: readonly Promise<unknown>[]): Promise<unknown[]> {
+  return Promise.all(
+    calls.map((call) => call.catch(({ code, message }: NodeJS.ErrnoException) => code ?? message)),
+  );
+}
+
+/** Lets the master run the commands of `send`, and closes the connection before the client has read a reply. */
+async function loseReplies(redis: Redis, send: () => Promise<unknown>[]): Promise<unknown[]> {
+  await redis.ping();
+  redis.stream.pause();
+  const outcomes = outcomesOf(send());
+  redis.set('last', 'sent').catch(() => {});
+  await eventually(async () => expect(await master.command('GET', 'last')).toBe('sent'));
+  redis.stream.destroy();
+  return await outcomes;
+}
+
+describe.each(libraries)('%s: a write in doubt', (_, client) => {
+  const on = { autoResendUnfulfilledCommands: true };
+  const off = { autoResendUnfulfilledCommands: false };
+  const forever = { maxRetriesPerRequest: null };
+  const created = (options: object = {}): Redis => track(createRedis(resolver, { client, ...options }));
+  const spread = (before: object = {}, after: object = {}): Redis =>
+    track(new client({ ...before, ...sentinelConnection(resolver), ...after }));
+  const expected = {
+    harmless: ['IN_DOUBT', 'OK', null, 0],
+    all: [2, 'OK', null, 0],
+    none: ['IN_DOUBT', 'IN_DOUBT', 'IN_DOUBT', 'IN_DOUBT'],
+  };
+
+  test.each<[string, () => Redis, keyof typeof expected]>([
+    ['createRedis()', created, 'harmless'],
+    ['its duplicate', () => track(created().duplicate()), 'harmless'],
+    ['an undefined option', () => created({ autoResendUnfulfilledCommands: undefined }), 'harmless'],
+    ['sentinelConnection()', spread, 'harmless'],
+    ['a copy of its options', () => track(new client({ ...spread().options } as object)), 'harmless'],
+    [
+      'a duplicate with a retry limit',
+      () => track(created(forever).duplicate({ maxRetriesPerRequest: 5 })),
+      'harmless',
+    ],
+    ['resending on', () => created(on), 'all'],
+    ['resending on, before sentinelConnection()', () => spread(on), 'all'],
+    ['resending on, after it', () => spread({}, on), 'all'],
+    ['resending on in a duplicate', () => track(spread().duplicate(on)), 'all'],
+    ['no retry limit', () => spread({}, forever), 'all'],
+    ['no retry limit, and resending off', () => spread(off, forever), 'none'],
+  ])('with %s', async (__, create, mode) => {
+    const redis = create();
+    const send = (): Promise<unknown>[] => [
+      redis.incr('n'),
+      redis.set('a', 1),
+      redis.get('b'),
+      redis.publish('c', 'm'),
+    ];
+    expect(await loseReplies(redis, send)).toEqual(expected[mode]);
+    expect(await master.command('GET', 'n')).toBe(mode === 'all' ? '2' : '1');
+  });
+
+  test('rejects a transaction as a whole, and the rest of a pipeline gets its own replies', async () => {
+    const redis = created();
+    const outcomes = await loseReplies(redis, () => [
+      redis.multi().set('a', 1).incr('n').exec(),
+      redis.pipeline().set('b', 2).incr('m').get('b').exec(),
+    ]);
+    expect(outcomes).toMatchObject(['IN_DOUBT', [[null, 'OK'], [{ code: 'IN_DOUBT' }], [null, '2']]]);
+    expect(await redis.mget('n', 'm')).toEqual(['1', '1']);
+  });
+
+  test('is not undone by the resend of an earlier SET', async () => {
+    const redis = created();
+    expect(await loseReplies(redis, () => [redis.set('n', 5), redis.decr('n')])).toEqual([
+      'IN_DOUBT',
+      'IN_DOUBT',
+    ]);
+    expect(await redis.get('n')).toBe('4');
+  });
+});
+
+test('when a frozen master is replaced, only the harmless commands are resent', async () => {
+  const own = await startTestCluster();
+  const shared = resolverOf(own);
+  const clients = libraries.map(([, client]) => track(createRedis(shared, { client })));
+  await Promise.all(clients.map((redis) => redis.ping()));
+  const old = await own.master();
+  await own.freeze(old);
+  const outcomes = clients.map((redis) =>
+    outcomesOf([
+      redis.incr('n'),
+      redis.set('lock', 1, 'NX'),
+      redis.setex('a', 60, 1),
+      redis.get('n'),
+      redis.publish('c', 'm'),
+    ]),
+  );
+  for (const one of await Promise.all(outcomes)) expect(one).toEqual(['IN_DOUBT', 'IN_DOUBT', 'OK', null, 0]);
+});
+
+describe.each(libraries)('%s: a command that times out', (_, client) => {
+  /** Keeps a client disconnected until the commands of `send` have timed out. */
+  async function inOutage(options: object, send: (redis: Redis) => Promise<unknown>[]): Promise<unknown[]> {
+    const control = controlFailover(resolver);
+    const redis = track(createRedis(control.resolver, { client }));
+    await redis.ping();
+    control.hold();
+    await new Promise((closed) => redis.once('reconnecting', closed).stream.destroy());
+    const { commandTimeout } = redis.options;
+    Object.assign(redis.options, options);
+    const outcomes = await outcomesOf(send(redis));
+    Object.assign(redis.options, { commandTimeout });
+    control.release();
+    await once(redis, 'ready');
+    return [...outcomes, await redis.keys('*')];
+  }
+
+  test('in the offline queue never runs, and its error has no code', async () => {
+    const outcomes = await inOutage({ commandTimeout: 20 }, (redis) => [
+      redis.decr('n'),
+      redis.multi().incr('a').incr('b').exec(),
+      redis.pipeline().incr('c').exec(),
+    ]);
+    expect(outcomes).toMatchObject(['Command timed out', 'Command timed out', [[expect.any(Error)]], []]);
+  });
+
+  test('keeps the rest of its transaction from running', async () => {
+    const outcomes = await inOutage({ commandTimeout: 20 }, (redis) => {
+      // Only MULTI and the first INCR have a short timeout.
+      let issued = 0;
+      const sendCommand = redis.sendCommand.bind(redis);
+      redis.sendCommand = (...args) => {
+        if (++issued > 2) redis.options.commandTimeout = 60_000;
+        return sendCommand(...args);
+      };
+      redis
+        .multi()
+        .incr('a')
+        .incr('b')
+        .exec()
+        .catch(() => {});
+      redis.options.commandTimeout = 20;
+      issued = 0;
+      return [redis.ping()];
+    });
+    expect(outcomes).toEqual(['Command timed out', []]);
+  });
+
+  test.runIf(client === libraries[0]?.[1])('after `blockingTimeout` takes no item', async () => {
+    await master.command('RPUSH', 'jobs', 'job');
+    expect(await inOutage({ blockingTimeout: 20 }, (redis) => [redis.blpop('jobs', 0)])).toEqual([
+      null,
+      ['jobs'],
+    ]);
+  });
+
+  test('after it was sent is in doubt if it is a write, and is not resent', async () => {
+    const redis = track(createRedis(resolver, { client, autoResendUnfulfilledCommands: true }));
+    await redis.ping();
+    redis.stream.pause();
+    redis.options.commandTimeout = 20;
+    const calls = Promise.allSettled([redis.incr('n'), redis.get('n')]);
+    redis.options.commandTimeout = 60_000;
+    const [write, read] = await calls;
+    expect(write).toMatchObject({ reason: { code: 'IN_DOUBT', message: 'Command timed out' } });
+    expect(read).toEqual({ status: 'rejected', reason: new Error('Command timed out') });
+    await eventually(async () => expect(await master.command('GET', 'n')).toBe('1'));
+    redis.stream.destroy();
+    expect(await redis.get('n')).toBe('1');
+  });
+});
