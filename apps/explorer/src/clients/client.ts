@@ -21,7 +21,7 @@ export function commonOptions({ durable, readReplicas, slowReplica }: Options): 
   [Name in 'durable' | 'readReplicas']?: NonNullable<FailoverStreamOptions[Name]>;
 } {
   return {
-    ...(durable && { durable: { replicas: 1 } }),
+    ...(durable && { durable: { replicas: 1, timeoutMs: 500 } }),
     ...(readReplicas && { readReplicas: { afterWriteMs: slowReplica ? 2 * replicaLagMs : 0.001 } }),
   };
 }

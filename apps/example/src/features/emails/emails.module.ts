@@ -10,7 +10,7 @@ import { EmailsService } from './emails.service.js';
   imports: [
     BullModule.forRootAsync({
       // A separate client, because BullMQ's workers require `maxRetriesPerRequest: null`.
-      // In production, add `durable: { replicas: 1, timeoutMs: 10_000 }`, or a crash or a partition can lose jobs.
+      // In production, add `durable: true`, or a crash or a partition can lose jobs.
       imports: [SwitchmasterModule.forFeature({ bullmq: ioredis({ maxRetriesPerRequest: null }) })],
       inject: [getRedisToken({ client: 'bullmq' })],
       useFactory: (connection: Redis) => ({ connection }),

@@ -98,7 +98,7 @@ export const oversizedReply: Exemption = (_, { args }) => args[1] === 'huge';
 
 export const sharedResendLimit: Exemption = (outcome, call) => {
   const isAtLimit = /was lost \d+ times/.test(errorOf(call.answer?.reply) ?? '');
-  // ioredis goes on resending a command that has timed out.
+  // ioredis keeps a command that has timed out in its queue.
   const endsWithCall = (other: Call): boolean =>
     other.answer?.step === call.answer?.step || (isAtLimit && outcome.settledAt(other) === Infinity);
   return (
