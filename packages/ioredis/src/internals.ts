@@ -6,6 +6,8 @@ export interface Command {
   readonly args: unknown[];
   /** Whether it belongs to a pipeline that has its own `MULTI` and `EXEC`. */
   readonly inTransaction?: boolean;
+  /** Its position in its pipeline. */
+  readonly pipelineIndex?: number;
   readonly promise: Promise<unknown>;
   getKeys(): unknown[];
   resolve(reply: unknown): void;
@@ -14,7 +16,7 @@ export interface Command {
   toWritable(connection: object): string | Uint8Array;
 }
 
-export type PendingCommand = Pick<Command, 'name' | 'args' | 'getKeys' | 'resolve' | 'reject'>;
+export type PendingCommand = Pick<Command, 'name' | 'args' | 'resolve' | 'reject'>;
 
 /** An entry in one of ioredis' queues. The commands of a pipeline have a `stream`. */
 export interface QueuedCommand {
@@ -74,8 +76,8 @@ export function optionsOf(client: Client): Partial<Record<Flag, unknown>> {
 }
 
 /** The commands that were written to the stream, and have no reply. None are known of a client that is not patched. */
-export function pendingCommands(client: Client | undefined): PendingCommand[] {
-  return client?.commandQueue.toArray().map(({ command }) => command) ?? [];
+export function pendingCommands(client: Client | undefined): Command[] {
+  return client?.commandQueue.toArray().map(({ command }) => command as Command) ?? [];
 }
 
 /** The commands that wait for the next connection. */

@@ -89,6 +89,18 @@ describe.each(libraries)('%s: a write in doubt', (_, client) => {
     expect(await redis.mget('n', 'm')).toEqual(['1', '1']);
   });
 
+  test('also gets the code if its pipeline has some replies', async () => {
+    const redis = created();
+    await redis.ping();
+    const replies = redis.pipeline().incr('n').blpop('jobs', 0).exec();
+    await eventually(async () =>
+      expect(await master.command('INFO', 'clients')).toMatch(/blocked_clients:1/),
+    );
+    await eventually(() => expect(redis.commandQueue).toHaveLength(1));
+    redis.stream.destroy();
+    expect(await replies).toMatchObject([[null, 1], [{ code: 'IN_DOUBT' }]]);
+  });
+
   test('is not undone by the resend of an earlier SET', async () => {
     const redis = created();
     expect(await loseReplies(redis, () => [redis.set('n', 5), redis.decr('n')])).toEqual([
@@ -108,14 +120,16 @@ test('when a frozen master is replaced, only the harmless commands are resent', 
   await own.freeze(old);
   const outcomes = clients.map((redis) =>
     outcomesOf([
-      redis.incr('n'),
+      redis.set('ü', 1),
+      redis.incr('ü'),
       redis.set('lock', 1, 'NX'),
-      redis.setex('a', 60, 1),
+      redis.set('a', 1),
       redis.get('n'),
       redis.publish('c', 'm'),
     ]),
   );
-  for (const one of await Promise.all(outcomes)) expect(one).toEqual(['IN_DOUBT', 'IN_DOUBT', 'OK', null, 0]);
+  for (const one of await Promise.all(outcomes))
+    expect(one).toEqual(['IN_DOUBT', 'IN_DOUBT', 'IN_DOUBT', 'OK', null, 0]);
 });
 
 describe.each(libraries)('%s: a command that times out', (_, client) => {

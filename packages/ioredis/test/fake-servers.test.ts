@@ -108,6 +108,7 @@ describe.each(libraries)('%s', (_, client) => {
       await redis.watch('key');
       expect(await transact()).toEqual([[null, 1]]);
       master.dropConnections();
+      await redis.ping();
       expect(await transact()).toEqual([[null, 1]]);
     },
   );

@@ -42,7 +42,7 @@ describe.each(libraries)('%s', (_, client) => {
   });
 
   test('`args`: a blocking command is resent with its remaining timeout', async () => {
-    const redis = track(createRedis(resolverOf(cluster), { client }));
+    const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: true }));
     const timeouts: number[] = [];
     track(await redis.monitor()).on('monitor', (_time, [name, , timeout]: string[]) => {
       if (name === 'blpop') timeouts.push(Number(timeout));
@@ -54,7 +54,7 @@ describe.each(libraries)('%s', (_, client) => {
   });
 
   test('`inTransaction`: a transaction that controls the server is resent whole', async () => {
-    const redis = track(createRedis(resolverOf(cluster), { client }));
+    const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: true }));
     const id = await redis.client('ID');
     const [, replies] = await Promise.all([
       redis.blpop('gate', 0),

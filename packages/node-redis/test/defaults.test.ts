@@ -34,6 +34,13 @@ test("a pool's commands outlast node-redis' own timeouts, also if they wait for 
   await Promise.all([busy, waiting]);
 });
 
+test.each(['import', 'preload hook'] as const)('%s: a held command waits 60 s by default', (kind) => {
+  const create = (options: object): object =>
+    creators(redis)[kind]({ name: 'mymaster', sentinelRootNodes: [closedAddress], ...options });
+  expect(create({})).toHaveProperty('commandOptions.timeout', 60_000);
+  expect(create({ commandOptions: { timeout: 5000 } })).toHaveProperty('commandOptions.timeout', 5000);
+});
+
 test.each(['import', 'preload hook'] as const)('%s: `isReady` stays true in an outage', async (kind) => {
   await using master = await startFakeNode();
   await using sentinel = await startFakeSentinel({ master });

@@ -44,9 +44,10 @@ const replicaCommands = ['role', 'time', 'lastsave'];
 const unlimited = 2 ** 31 - 1;
 
 /** @throws SwitchmasterError `INVALID_OPTION`. */
-export function streamOptionsOf(
-  options: GlideOptions,
-): AdapterStreamOptions & { readonly masterTimeoutMs: number } {
+export function streamOptionsOf(options: GlideOptions): AdapterStreamOptions & {
+  readonly masterTimeoutMs: number;
+  readonly durable: ReturnType<typeof parseDurable> | undefined;
+} {
   const given = addressOptions.find((name) => name in options);
   if (given !== undefined) {
     const message = `The resolver decides where to connect, so leave out \`${given}\`. To rewrite addresses, use its \`mapAddress\`.`;

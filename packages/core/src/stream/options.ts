@@ -79,9 +79,9 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
   readonly replacesUser?: boolean | undefined;
   /**
    * For adapters. With `inFlight: 'resend'`: whether a command that may have run is resent. If not, it gets an `IN_DOUBT`
-   * error. The name is in lowercase.
+   * error. The name is in lowercase, and `args` returns the arguments as Latin-1 strings.
    */
-  readonly isResendable?: ((commandName: string) => boolean) | undefined;
+  readonly isResendable?: ((commandName: string, args: () => readonly string[]) => boolean) | undefined;
   /**
    * For adapters. With a library that reconnects by itself: the closed stream that this one replaces. The connection keeps
    * its name, and `readReplicas` and `WAIT` take the earlier writes into account.

@@ -1,10 +1,10 @@
-import { commandInfo, isHarmlessToResend } from '@switchmaster/core/internal';
-import type { PendingCommand } from '../internals.ts';
+import { isHarmlessToResend } from '@switchmaster/core/internal';
+import type { Command } from '../internals.ts';
 import { harmfulResends } from '../reconnect/harmful-resends.ts';
 import { resendModeOf, type ResendOptions } from '../reconnect/resend-mode.ts';
 import type { RetryHooks } from './retry-hooks.ts';
 
-type Check = (commandName: string) => boolean;
+type Check = (commandName: string, args: () => readonly string[]) => boolean;
 
 /**
  * Returns a function that reports whether a write in doubt is resent. A stream that moves stays open, so ioredis cannot
@@ -12,24 +12,28 @@ type Check = (commandName: string) => boolean;
  */
 export function createResendCheck(
   options: RetryHooks & ResendOptions,
-  pending: () => readonly PendingCommand[],
+  pending: () => readonly Command[],
 ): Check {
   let check: Check | undefined;
-  return (name) => {
+  return (name, args) => {
     if (!check) void Promise.resolve().then(() => (check = undefined));
-    return (check ??= checkForMove(options, pending()))(name);
+    return (check ??= checkForMove(options, pending()))(name, args);
   };
 }
 
-function checkForMove(options: RetryHooks & ResendOptions, pending: readonly PendingCommand[]): Check {
+function checkForMove(options: RetryHooks & ResendOptions, pending: readonly Command[]): Check {
   if (options.maxRetriesPerRequest === 0 || !allowsFirstRetry(options)) return () => false;
   if (resendModeOf(options) === 'all') return () => true;
-  // The stream passes only the name, so a write is resent if no pending write of that name would do harm.
-  const namesOf = (commands: Iterable<PendingCommand>): Set<string> =>
-    new Set([...commands].map(({ name }) => name.toLowerCase()));
-  const [all, harmful] = [namesOf(pending), namesOf(harmfulResends(pending))];
-  return (name) =>
-    commandInfo(name).effect === 'write' ? all.has(name) && !harmful.has(name) : isHarmlessToResend(name, []);
+  // The stream has only the bytes of a command, so it is recognized by its name and first argument.
+  const harmful = new Set([...harmfulResends(pending)].map(signatureOf));
+  return (name, readArgs) => {
+    const args = readArgs();
+    return isHarmlessToResend(name, args) && !harmful.has(`${name} ${args[0] ?? ''}`);
+  };
+}
+
+function signatureOf({ name, args: [first = ''] }: Command): string {
+  return `${name.toLowerCase()} ${Buffer.from(first as string).toString('latin1')}`;
 }
 
 function allowsFirstRetry(options: RetryHooks): boolean {

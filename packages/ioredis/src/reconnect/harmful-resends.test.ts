@@ -1,6 +1,6 @@
-import { Command } from 'ioredis';
+import { Command as IoredisCommand } from 'ioredis';
 import { expect, test } from 'vitest';
-import type { PendingCommand } from '../internals.ts';
+import type { Command } from '../internals.ts';
 import { harmfulResends } from './harmful-resends.ts';
 
 test.each([
@@ -18,7 +18,7 @@ test.each([
 ])('of "%s", these are resent: "%s"', (lines, resent) => {
   const commands = lines.split(', ').map((line) => {
     const [name = '', ...args] = line.split(' ');
-    return Object.assign(new Command(name, args) as unknown as PendingCommand, { line });
+    return Object.assign(new IoredisCommand(name, args) as unknown as Command, { line });
   });
   const harmful = harmfulResends(commands);
   expect(commands.flatMap((one) => (harmful.has(one) ? [] : one.line)).join(', ')).toBe(resent);

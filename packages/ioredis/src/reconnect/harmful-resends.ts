@@ -1,5 +1,5 @@
 import { commandInfo, isHarmlessToResend } from '@switchmaster/core/internal';
-import type { PendingCommand } from '../internals.ts';
+import type { Command } from '../internals.ts';
 
 /** What the commands that are not resent may have changed. */
 interface Changes {
@@ -16,7 +16,7 @@ interface Changes {
  * - every command of a transaction, with its `WATCH`;
  * - a command that precedes such a write to one of its keys, because its resend would follow that write.
  */
-export function harmfulResends<Command extends PendingCommand>(commands: readonly Command[]): Set<Command> {
+export function harmfulResends(commands: readonly Command[]): Set<Command> {
   const harmful = new Set<Command>();
   const later: Changes = { keys: new Set(), hasUnknownKeys: false, hasExec: false };
   let isInTransaction = false;
@@ -32,7 +32,7 @@ export function harmfulResends<Command extends PendingCommand>(commands: readonl
   return harmful;
 }
 
-function isOvertaken(command: PendingCommand, later: Changes): boolean {
+function isOvertaken(command: Command, later: Changes): boolean {
   const { kind, effect, name } = commandInfo(command.name);
   if (kind === 'watch') return later.hasExec;
   if (effect !== 'read' && effect !== 'write' && kind !== 'scan' && name !== 'xread') return false;
@@ -42,7 +42,7 @@ function isOvertaken(command: PendingCommand, later: Changes): boolean {
   );
 }
 
-function record(command: PendingCommand, later: Changes): void {
+function record(command: Command, later: Changes): void {
   const { kind, effect } = commandInfo(command.name);
   if (kind === 'exec') later.hasExec = true;
   if (kind === 'exec' || effect !== 'write') return;
@@ -51,6 +51,6 @@ function record(command: PendingCommand, later: Changes): void {
   for (const key of keys) later.keys.add(key);
 }
 
-function keysOf(command: PendingCommand): string[] {
+function keysOf(command: Command): string[] {
   return command.getKeys().map(String);
 }

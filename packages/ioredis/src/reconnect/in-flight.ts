@@ -73,6 +73,17 @@ export function settleInFlight(client: Client): void {
   else for (const { command } of kept) client.sendCommand(command);
 }
 
+/**
+ * ioredis aborts the rest of a pipeline or transaction that has some replies, before it emits `close`. Its error does not
+ * say that a write may have run. Call this when the connection closes.
+ */
+export function markAborted(client: Client): void {
+  const items = client.commandQueue.toArray() as QueuedCommand[];
+  if (!items[0]?.command.pipelineIndex || resendModeOf(client.options) === 'all') return;
+  const { unsent = items.length } = client.stream as Partial<FailoverStream>;
+  for (const { command } of sentPart(items, unsent)) markPossiblyRun(command);
+}
+
 function logResends(items: readonly QueuedCommand[], rule: string): void {
   for (const { command } of items)
     logDecision('resend', command, mayHaveRun(command) ? `it may have run, and ${rule}` : 'it has not run');
@@ -110,7 +121,7 @@ function markPossiblyRun(command: Command): void {
   if (command.inTransaction || commandInfo(command.name).effect !== 'write') return;
   const reject = command.reject.bind(command);
   command.reject = (error) => {
-    if (!impliesNoEffect(error)) return reject(error);
+    if (!impliesNoEffect(error) && error.name !== 'AbortError') return reject(error);
     logDecision('reject', command, 'it may have run, and its resend has failed');
     reject(inDoubtError(command.name, { cause: error }));
   };

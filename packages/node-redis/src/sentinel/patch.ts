@@ -6,7 +6,8 @@ import {
   selfOf,
   type LeaseClass,
 } from '../internals.ts';
-import { invoke, isUnsubscribe, subscriptionMethods, type Library } from '../library.ts';
+import { invoke, isUnsubscribe, isVersion6, subscriptionMethods, type Library } from '../library.ts';
+import { defaultWaitMs, hasTimeout } from '../options.ts';
 import { assertSentinelInternals } from '../private-members.ts';
 import { Backend, type BackendOwner, type LeaseHandle } from './backend.ts';
 import type { SentinelOptions } from './options.ts';
@@ -41,6 +42,9 @@ export function patchSentinel(
   assertSentinelInternals(library, sentinel);
   const self = selfOf(sentinel);
   const backend = new Backend(library, options, self, extension ? 'client' : 'sentinel');
+  // A sentinel object passes its timeout with each command, and node-redis' default would end before a long hold.
+  if (isVersion6(library) && !hasTimeout(options as object))
+    Object.assign(self.commandOptions ?? {}, { timeout: defaultWaitMs });
   replaceExecute(self, (isReadOnly, command) => backend.run(isReadOnly, command));
   Object.defineProperties(self, {
     isOpen: { get: () => backend.isOpen },

@@ -1,7 +1,7 @@
 import { blockedMs, maxResends } from '../../commands/resend-policy.ts';
 import { isClosed, type Connection } from '../connection.ts';
 import type { Exchange } from '../exchange.ts';
-import type { Request } from '../protocol/request.ts';
+import { argsOf, type Request } from '../protocol/request.ts';
 import { controlsServer } from '../side-effects.ts';
 import type { Engine } from '../state.ts';
 
@@ -16,7 +16,9 @@ const losses = { sentAlone: 2, max: 3 } as const;
 export function mayRepeat({ options }: Engine, request: Request, continues: boolean): boolean {
   if ((request.retry?.attempts ?? 0) >= maxResends) return false;
   if (!continues) return true;
-  const isAllowed = options.inFlight === 'resend' && options.isResendable?.(request.command.name) !== false;
+  const isAllowed =
+    options.inFlight === 'resend' &&
+    options.isResendable?.(request.command.name, () => argsOf(request).slice(1)) !== false;
   return isAllowed && !controlsServer(request);
 }
 
