@@ -7,13 +7,14 @@ import type { Client, RedisClass } from './internals.ts';
  *
  * These cannot be checked, and no command depends on them:
  * - `firstError`, which ioredis reads from the connector. Without it, a failed attempt emits no `error`.
+ * - A command's `pipelineIndex`. Without it, the rest of an interrupted pipeline keeps ioredis' own error.
  * - `Redis.defaultOptions` and iovalkey's `_initialFamily`, which only serve to compare options.
  */
 export const privateMembers = {
   prototype: ['parseOptions', 'setStatus', 'flushQueue', '_readyCheck'],
   client: ['offlineQueue', 'commandQueue'],
   queue: ['toArray'],
-  command: ['args', 'inTransaction', 'promise', 'resolve', 'reject', 'toWritable'],
+  command: ['args', 'getKeys', 'inTransaction', 'promise', 'resolve', 'reject', 'toWritable'],
   closedClient: ['prevCondition', 'prevCommandQueue'],
   connectedClient: ['stream', 'condition'],
   condition: ['select', 'auth', 'subscriber'],
