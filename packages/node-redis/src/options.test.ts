@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { parseOptions, streamTimeouts } from './options.ts';
 
 test.each([
-  [{}, 5000, [5000, undefined]],
+  [{}, undefined, [undefined, undefined]],
   [{ commandOptions: { timeout: 0 }, socket: { socketTimeout: 300 } }, undefined, [0, 300]],
   [{ commandOptions: { timeout: 200 }, masterTimeoutMs: 17_000 }, 17_000, [200, undefined]],
 ])('the stream gets the timeouts of %j', (options, masterTimeoutMs, clientTimeoutsMs) => {
-  expect(streamTimeouts(parseOptions(options), 5000)).toEqual({ masterTimeoutMs, clientTimeoutsMs });
+  expect(streamTimeouts(parseOptions(options))).toEqual({ masterTimeoutMs, clientTimeoutsMs });
 });
 
 test('`socket.tls: null` counts as not set', () => {

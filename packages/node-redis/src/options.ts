@@ -155,8 +155,8 @@ export function parseOptions(options: ClientOptions, parent?: ClientConfig): Cli
 }
 
 /** node-redis stops a command's timer when it writes the command, so from then on the stream must enforce the timeout. */
-export function streamTimeouts(config: ClientConfig, defaultMs: number | undefined): AdapterStreamOptions {
-  const { timeout } = { timeout: defaultMs, ...config.commandOptions };
+export function streamTimeouts(config: ClientConfig): AdapterStreamOptions {
+  const { timeout } = { ...config.commandOptions };
   return {
     masterTimeoutMs: config.stream.masterTimeoutMs ?? (timeout || undefined),
     clientTimeoutsMs: [timeout, config.socket.socketTimeout],

@@ -9,13 +9,7 @@ import { diagnose } from '@switchmaster/core/internal';
 import { markInFlight } from '../commands/resender.ts';
 import { credentialsOf, type ClientIdentity } from '../credentials.ts';
 import { canPause } from '../internals.ts';
-import {
-  clientClosedError,
-  defaultCommandTimeoutMs,
-  isVersion6,
-  type Client,
-  type Library,
-} from '../library.ts';
+import { clientClosedError, isVersion6, type Client, type Library } from '../library.ts';
 import { streamTimeouts, type ClientConfig, type ReconnectStrategy } from '../options.ts';
 import { ownEvents } from '../own-events.ts';
 import { SocketBridge } from './bridge.ts';
@@ -183,7 +177,7 @@ export class SocketManager {
     const stream = createFailoverStream(lease.acquire(socket), {
       ...this.#config.stream,
       previous,
-      ...streamTimeouts(this.#config, defaultCommandTimeoutMs(library)),
+      ...streamTimeouts(this.#config),
       ...this.#credentialOptions(() => bridge),
       waiting: () => listenerOf(bridge)?.queued,
     });
