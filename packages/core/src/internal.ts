@@ -1,6 +1,7 @@
 // `@switchmaster/core/internal`: for the other switchmaster packages only. It may change in any release.
 
 export { clientLeases } from './adapter/client-leases.ts';
+export { isConnectedBrand } from './adapter/is-connected.ts';
 export { resolverNamesIn, warnOfResolverOptions } from './adapter/misplaced-options.ts';
 export { logRestrictions, preloadSettings } from './adapter/preload.ts';
 export { nextId, resolverOrigins } from './cross-copy.ts';

@@ -82,9 +82,13 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     return this.isOpen && this.connections.master.hasBeenReady;
   }
 
+  get isConnected(): boolean {
+    return this.#connections?.master.client.isReady ?? false;
+  }
+
   get masterNode(): NodeAddress | undefined {
     const master = this.#resolverLease.current?.topology.master;
-    return this.#isConnected && master ? this.#dialedAddress(master) : undefined;
+    return this.isConnected && master ? this.#dialedAddress(master) : undefined;
   }
 
   /** The number of connections to each replica. */
@@ -161,10 +165,6 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     return this.#isClient ? optionNames : optionNamesInHook;
   }
 
-  get #isConnected(): boolean {
-    return this.#connections?.master.client.isReady ?? false;
-  }
-
   #openConnections(): Connections {
     if (!this.isOpen) throw clientClosedError(this.#library);
     return this.connections;
@@ -186,7 +186,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
       clientSideCache: owner.clientSideCache,
       onError: (type, error, isLoss) => this.#emitError(type, error, isLoss),
       // While the main connection is down too, its own events report the outage.
-      onSubscriberEvent: (event) => this.#isClient && this.#isConnected && owner.emit(event),
+      onSubscriberEvent: (event) => this.#isClient && this.isConnected && owner.emit(event),
       onMasterChange: (node) => owner.emit('topology-change', { type: 'MASTER_CHANGE', node }),
     });
     for (const event of forwardedEvents)

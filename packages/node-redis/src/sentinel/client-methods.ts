@@ -1,3 +1,4 @@
+import { isConnectedBrand } from '@switchmaster/core/internal';
 import { execute } from '../internals.ts';
 import { invoke, type Client } from '../library.ts';
 import type { Backend } from './backend.ts';
@@ -15,6 +16,7 @@ export const clientMethods: Extension = {
     Object.defineProperty(self, 'isPubSubActive', {
       get: () => Reflect.get(subscriberOf(backend), 'isPubSubActive') as unknown,
     });
+    Object.defineProperty(self, isConnectedBrand, { get: () => backend.isConnected });
     addClientMethods(self, () => backend.connections.master.client);
     Object.assign(self, idMethods(backend));
   },
