@@ -35,7 +35,7 @@ function ioredis(options: { autoResendUnfulfilledCommands?: boolean }): Client {
 export type Library = 'ioredis' | 'ioredis without resending' | 'node-redis' | 'GLIDE' | 'store';
 
 const factories: Record<Library, () => Client | Promise<Client>> = {
-  ioredis: () => ioredis({}),
+  ioredis: () => ioredis({ autoResendUnfulfilledCommands: true }),
   'ioredis without resending': () => ioredis({ autoResendUnfulfilledCommands: false }),
   async 'node-redis'() {
     const redis = isPlain ? plainSentinel() : createClient(deployment).on('error', ignore);

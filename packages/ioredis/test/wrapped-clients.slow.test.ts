@@ -99,4 +99,5 @@ test.each(libraries)('%s: a command has the timeout that a Proxy overrides', asy
   await expect(withTimeout.get('while connecting')).rejects.toThrow('Command timed out');
   await eventually(() => client.status === 'ready');
   await expect(withTimeout.get('when ready')).rejects.toThrow('Command timed out');
+  await expect(withTimeout.incr('n')).rejects.toMatchObject({ code: 'IN_DOUBT' });
 });

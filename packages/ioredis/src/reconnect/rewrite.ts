@@ -14,10 +14,15 @@ const blockingOrders = new WeakMap<object, BlockingOrder>();
  * Adjusts a command when ioredis resends it after a crash. The new stream has no record of an open transaction, or of
  * how long a blocking command has already waited.
  */
-export function attachRewriter(client: object, command: Command & { [wasIssued]?: true }): void {
+export function attachRewriter(
+  client: object,
+  command: Command & { [wasIssued]?: true },
+  receiver: object = client,
+): void {
   if (command[wasIssued]) return;
   command[wasIssued] = true;
-  enforceTimeout(client, command);
+  // An application's Proxy can have its own timeout.
+  enforceTimeout(receiver, command);
   const { name, kind, isBlocking } = commandInfo(command.name);
   if (kind === 'data' && !isBlocking && !isInTransaction(client)) return;
   let rewrite = transactionRewriter(client, command, name);
