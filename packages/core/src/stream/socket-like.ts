@@ -15,6 +15,7 @@ type NewerSocket = Socket & { setTypeOfService?(tos: number): unknown };
 /** The members of `net.Socket`, for a stream whose sockets change. */
 export abstract class SocketLike extends Duplex {
   address: StreamAddress | undefined;
+  announcedAddress: NodeAddress | undefined;
   remoteAddress: string | undefined;
   remotePort: number | undefined;
   remoteFamily: string | undefined;
@@ -38,7 +39,7 @@ export abstract class SocketLike extends Duplex {
   abstract get queuedBytes(): number;
 
   get connecting(): boolean {
-    return this.address === undefined && !this.destroyed;
+    return this.announcedAddress === undefined && !this.destroyed;
   }
 
   get readyState(): SocketReadyState {
@@ -121,7 +122,8 @@ export abstract class SocketLike extends Duplex {
     this.autoSelectFamilyAttemptedAddresses = socket?.autoSelectFamilyAttemptedAddresses;
     this.encrypted = socket !== undefined && 'encrypted' in socket;
     const local = { address: localAddress ?? '', family: localFamily ?? '', port: localPort ?? 0 };
-    this.address = streamAddress(local, announced ?? { host: remoteAddress ?? '', port: remotePort ?? 0 });
+    this.announcedAddress = announced ?? { host: remoteAddress ?? '', port: remotePort ?? 0 };
+    this.address = streamAddress(local, this.announcedAddress);
   }
 
   protected configureSockets(): this {

@@ -40,6 +40,8 @@ export interface FailoverStream extends Duplex, SocketMembers {
   readonly masterBytesRead?: number | undefined;
   /** The current or last server. `undefined` until `connect`. */
   readonly address: StreamAddress | undefined;
+  /** The current or last server, as the sentinels announce it. `undefined` until `connect`. */
+  readonly announcedAddress: NodeAddress | undefined;
   readonly remoteAddress: string | undefined;
   readonly remotePort: number | undefined;
   /** Whether the connection uses TLS. */

@@ -84,7 +84,7 @@ test('a planned failover keeps the stream open and restores its session', async 
     '$3|app',
     '$2|me',
   ]);
-  expect([events[0], ...events.slice(-3), client.stream.address?.port]).toEqual([
+  expect([events[0], ...events.slice(-3), client.stream.announcedAddress?.port]).toEqual([
     'connect',
     'hold',
     'move',
