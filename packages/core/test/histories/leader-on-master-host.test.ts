@@ -5,7 +5,6 @@ import {
   cases,
   connected,
   connecting,
-  early,
   isDown,
   isMaster,
   isReplicaOf,
