@@ -117,49 +117,6 @@ describe('a host name', () => {
     expect(await result).toBe(c.host);
   });
 
-  it.each([
-    ['another master', '2', 2],
-    ['the same server', '1', 1],
-  ])(
-    "is resolved for a factory's client when the master closes its connections: %s",
-    async (_, runId, count) => {
-      const a = await startNode(1, 0);
-      const b = await startNode(2, a.port, { runId });
-      const nodes = new NamedNodes([a]);
-      const hosts = new Set<string>();
-      await using factory = createClientFactory(nodes.resolver, {
-        create: ({ host }) => hosts.add(host),
-        close() {},
-      });
-      await factory.get(within(20_000));
-      nodes.records = [b];
-      await nodes.afterPoll();
-      expect([...hosts]).toEqual([a.host]);
-      const { accepted } = a;
-      a.dropConnections();
-      await until(() => a.accepted > accepted);
-      await nodes.afterPoll();
-      await nodes.afterPoll();
-      await eventually(() => expect([...hosts]).toEqual([a.host, b.host].slice(0, count)));
-    },
-  );
-
-  it("moves a factory's blocked call when the master closes its connections", async () => {
-    const [a, b] = await startNodes();
-    const nodes = new NamedNodes([a]);
-    await using factory = createClientFactory(nodes.resolver, { create: ({ host }) => host, close() {} });
-    const started = new Set<string>();
-    const result = factory.run(
-      (host) => (started.add(host).size === 1 ? new Promise<string>(() => {}) : Promise.resolve(host)),
-      { repeat: 'moved' },
-    );
-    await until(() => started.has(a.host));
-    nodes.records = [b];
-    await nodes.afterPoll();
-    a.dropConnections();
-    expect(await result).toBe(b.host);
-  });
-
   it('is followed to another master once all writers are there', async () => {
     const [a, b] = await startNodes();
     const nodes = new NamedNodes([a]);

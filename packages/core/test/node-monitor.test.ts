@@ -60,18 +60,3 @@ it('pollNow() during a poll starts another one, without waiting for the interval
   await until(() => results.length > 1);
   expect(results.map(({ askedAt }) => askedAt >= wantedAt)).toEqual([false, true]);
 });
-
-it('a poll reports a new connection if the node closes the former one before it replies', async () => {
-  await using node = await startFakeNode({ role: 'master' });
-  const results: PollResult[] = [];
-  const monitor = startMonitor(node, (result) => results.push(result));
-  monitor.pollNow();
-  await until(() => results.length === 2);
-  node.hang('role');
-  monitor.pollNow();
-  await until(() => node.received.filter(({ text }) => text === 'ROLE').length === 3);
-  node.dropConnections();
-  node.resume();
-  await until(() => results.length === 3);
-  expect(results.map(({ isNewConnection }) => isNewConnection)).toEqual([true, false, true]);
-});

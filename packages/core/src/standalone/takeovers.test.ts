@@ -7,7 +7,7 @@ import { Takeovers } from './takeovers.ts';
 const processOf = ([peer, runId]: string): ServerProcess => ({ peer, runId });
 
 function pollOf(event: string): PollResult {
-  const times = { peer: undefined, roundTripMs: 1, isNewConnection: false, askedAt: 0 };
+  const times = { peer: undefined, roundTripMs: 1, askedAt: 0 };
   if (event === 'down') return { ...times, role: { kind: 'unreachable', error: new Error('No reply.') } };
   if (event === 'replica')
     return { ...times, role: { kind: 'replica', of: undefined, linkUp: true, offset: 0 } };
@@ -33,46 +33,3 @@ it.each<[string, polls: string, expected: string]>([
   const former = ['a1', 'a2', 'b1', 'b2', 'a', 'b'].filter((one) => takeover?.isFormer(processOf(one)));
   expect([takeover?.kind, ...former].join(' ')).toBe(expected);
 });
-
-it.each<[string, polls: string, isNewConnection: boolean, expected: boolean]>([
-  ['a poll on the same connection', 'a1 a1', false, false],
-  ['the first connection', 'a1', true, false],
-  ['a new connection', 'a1 a1', true, true],
-  ['a new connection after a timeout', 'a1 down a1', true, false],
-  ['a restart', 'a1 down a2', true, true],
-  ['another IP address', 'a1 down b2', true, false],
-])('whether the master has closed its connections: %s', (_, events, isNewConnection, expected) => {
-  const [takeovers, name] = [new Takeovers(), { host: 'name', port: 1 }];
-  const results = events.split(' ').map((event) => {
-    const poll = { ...pollOf(event), isNewConnection };
-    const result = takeovers.hasClosedConnections(name, poll);
-    takeovers.record(name, poll);
-    return result;
-  });
-  expect(results.at(-1)).toBe(expected);
-});
-
-it.each<[string, closedAfterMs: number[], openForMs: number, idleMs: number, expected: boolean]>([
-  ['for the first time', [], 10, 3000, true],
-  ['as long as last time', [2100], 10, 3000, false],
-  ['as long as last time, and it has lasted about as long since', [2100], 2900, 3000, false],
-  ['as long as last time, but it has lasted longer since', [2100], 8000, 3000, true],
-  ['longer than last time', [2100], 10, 7000, true],
-  ['less long than last time', [7000], 10, 2100, true],
-  ['within the default interval', [2100], 10, 1200, true],
-  ['within the default interval last time', [1200], 10, 2100, true],
-])(
-  'whether a closed connection counts if it was idle %s',
-  (_, closedAfterMs, openForMs, idleMs, expected) => {
-    const [takeovers, name] = [new Takeovers(), { host: 'name', port: 1 }];
-    let askedAt = 0;
-    const pollAfter = (ms: number, isNewConnection: boolean): PollResult => {
-      askedAt += ms;
-      return { ...pollOf('a1'), isNewConnection, askedAt };
-    };
-    takeovers.record(name, pollAfter(0, true));
-    for (const ms of closedAfterMs) takeovers.record(name, pollAfter(ms, true));
-    takeovers.record(name, pollAfter(openForMs, false));
-    expect(takeovers.hasClosedConnections(name, pollAfter(idleMs, true))).toBe(expected);
-  },
-);
