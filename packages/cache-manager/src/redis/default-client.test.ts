@@ -4,7 +4,7 @@ import { createDefaultClient } from './default-client.ts';
 
 const resolver = {} as Resolver;
 const notInstalled = (): never => {
-  throw new Error('not installed');
+  throw new Error("Cannot find package 'redis' imported from /app/index.js");
 };
 const client = (name: string): object => ({
   call: async () => name,
@@ -34,11 +34,21 @@ describe('createDefaultClient()', () => {
   });
 
   it('names the packages to install if both are missing', async () => {
-    vi.doMock('@switchmaster/ioredis', notInstalled);
-    vi.doMock('@switchmaster/node-redis', notInstalled);
+    vi.doMock('@switchmaster/ioredis', () => ({ createRedis: notInstalled }));
+    vi.doMock('@switchmaster/node-redis', () => ({ createClient: notInstalled }));
     await expect(createDefaultClient(resolver)).rejects.toMatchObject({
       code: 'INVALID_OPTION',
       message: expect.stringContaining('npm install @switchmaster/node-redis redis') as string,
     });
+  });
+
+  it('gives the reason if a library is installed, but fails to load', async () => {
+    const reason = 'Dynamic require of "node:crypto" is not supported';
+    const createClient = (): never => {
+      throw new Error(reason);
+    };
+    vi.doMock('@switchmaster/ioredis', () => ({ createRedis: notInstalled }));
+    vi.doMock('@switchmaster/node-redis', () => ({ createClient }));
+    await expect(createDefaultClient(resolver)).rejects.toThrow(reason);
   });
 });

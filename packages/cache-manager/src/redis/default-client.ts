@@ -5,11 +5,13 @@ import { connectionOf, type Connection } from './client.ts';
 const nodeRedisOptions = { disableOfflineQueue: true };
 const ioredisOptions = { enableOfflineQueue: false, autoResendUnfulfilledCommands: false };
 
+const notInstalled = /Cannot find (?:package|module) ['"](?:@switchmaster\/)?(?:node-|io)?redis['"]/;
+
 /**
  * Creates a client for a store that was given none. node-redis is preferred, because it uses about half the CPU per
  * command. ioredis is the fallback.
  *
- * @throws SwitchmasterError `INVALID_OPTION` if neither is installed.
+ * @throws SwitchmasterError `INVALID_OPTION` if neither is installed, or can be loaded.
  */
 export async function createDefaultClient(resolver: Resolver): Promise<Connection> {
   const reasons: unknown[] = [];
@@ -26,10 +28,11 @@ export async function createDefaultClient(resolver: Resolver): Promise<Connectio
   } catch (error) {
     reasons.push(error);
   }
-  throw new SwitchmasterError(
-    'INVALID_OPTION',
-    'createStore() found no Redis client library. Run `npm install @switchmaster/node-redis redis` or ' +
-      '`npm install @switchmaster/ioredis ioredis`, or set the `client` option.',
-    { cause: new AggregateError(reasons) },
-  );
+  const failures = reasons.map(String).filter((reason) => !notInstalled.test(reason));
+  const message =
+    failures.length > 0
+      ? `createStore() could not load its Redis client library. Fix this error, or set the \`client\` option: ${failures.join('; ')}`
+      : 'createStore() found no Redis client library. Run `npm install @switchmaster/node-redis redis` or ' +
+        '`npm install @switchmaster/ioredis ioredis`, or set the `client` option.';
+  throw new SwitchmasterError('INVALID_OPTION', message, { cause: new AggregateError(reasons) });
 }
