@@ -1,5 +1,5 @@
 // The store's contract for each client, layout and prefix, beside a second store and foreign keys.
-import { deepEqual, equal, rejects } from 'node:assert/strict';
+import { deepEqual, equal, throws } from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
 import { createStore } from '@switchmaster/cache-manager';
@@ -33,7 +33,6 @@ const expectSet = (actual, expected) => deepEqual(new Set(actual), new Set(expec
 
 async function expectContract(t, client, { layout, ofClient, keyPrefix }) {
   const [namespace, stored] = layouts[layout];
-  const warn = t.mock.method(process, 'emitWarning', () => {});
   const options = { client, layout, ...timeouts, ...(keyPrefix && { keyPrefix }) };
   await master.command('FLUSHALL');
 
@@ -43,6 +42,7 @@ async function expectContract(t, client, { layout, ofClient, keyPrefix }) {
   else await (client.call ? client.call(...set) : client.sendCommand(set));
   const start = (await master.command('RANDOMKEY')).slice(0, -'old'.length);
   const isIgnored = ofClient !== undefined && !start.startsWith(ofClient);
+  if (isIgnored) return throws(() => createStore(options), /keyPrefix/);
 
   const keyv = createStore(options);
   t.after(() => keyv.disconnect());
@@ -57,26 +57,17 @@ async function expectContract(t, client, { layout, ofClient, keyPrefix }) {
 
   // Without any prefix, these strings belong to the cache, as in the stores that the layouts imitate.
   const shared = start ? [] : others.slice(layout === 'json' ? 0 : 1, 2);
-  if (isIgnored && !start) {
-    await rejects(keyv.store.keys(), /keyPrefix/);
-    await rejects(keyv.store.iterator().next(), /keyPrefix/);
-    await rejects(keyv.store.deleteByPattern('user:*'), /keyPrefix/);
-    await rejects(keyv.clear(), /keyPrefix/);
-    await expectKeys(['old', 'user:1']);
-  } else {
-    expectSet(await keyv.store.keys(), ['old', 'user:1', ...shared]);
-    const iterated = [];
-    for await (const [key] of keyv.store.iterator()) iterated.push(key);
-    expectSet(iterated, ['old', 'user:1', ...shared]);
-    equal(await keyv.store.deleteByPattern('user:*'), true);
-    await expectKeys(['old']);
-    await keyv.clear();
-    await expectKeys(
-      [],
-      others.filter((key) => !shared.includes(key)),
-    );
-  }
-  equal(warn.mock.calls.filter((call) => /keyPrefix/.test(call.arguments[0])).length, isIgnored ? 1 : 0);
+  expectSet(await keyv.store.keys(), ['old', 'user:1', ...shared]);
+  const iterated = [];
+  for await (const [key] of keyv.store.iterator()) iterated.push(key);
+  expectSet(iterated, ['old', 'user:1', ...shared]);
+  equal(await keyv.store.deleteByPattern('user:*'), true);
+  await expectKeys(['old']);
+  await keyv.clear();
+  await expectKeys(
+    [],
+    others.filter((key) => !shared.includes(key)),
+  );
 }
 
 for (const [library, connect] of Object.entries(clients)) {

@@ -1,30 +1,32 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { validate, warn } from '@switchmaster/core/internal';
 import type { StaleRange } from './journal/stale-range.ts';
+import type { KeyvSettings } from './keyv-settings.ts';
 import { parseNamespace } from './layout/keys.ts';
 import { layouts, type Layout } from './layout/layout.ts';
 import type { ParsedStoreOptions, StoreOptions } from './options.ts';
 
 /** A store's current namespace, which Keyv can change, and the Redis keys that belong to it. */
 export class KeySpace {
-  /** The first Keyv that took the store, if it is known. */
-  owner: { readonly namespace: string | undefined } | undefined;
   readonly #configured: string | undefined;
   readonly #options: ParsedStoreOptions;
   readonly #layout: Layout;
+  readonly #keyv: KeyvSettings;
   #namespace: string;
   #isDefaultIntended: boolean;
   #isUnset = false;
   #firstAssigned: string | undefined;
-  #hasReportedOverwrite = false;
+  /** Set once the current namespace has been checked. */
+  #prefix: string | undefined;
+  #hasWarned = false;
 
-  constructor(options: ParsedStoreOptions, explicit: StoreOptions) {
+  constructor(options: ParsedStoreOptions, explicit: StoreOptions, keyv: KeyvSettings) {
+    this.#keyv = keyv;
     this.#options = options;
     this.#layout = layouts[options.layout](options.keyPrefixSeparator);
     this.#namespace = options.namespace;
     this.#isDefaultIntended = (explicit.namespace ?? explicit.layout) !== undefined;
     this.#configured = explicit.namespace;
-    if (options.prefixes.ignored) warn('SWITCHMASTER_SETTING_IGNORED', ignoredPrefixMessage(options));
   }
 
   get namespace(): string {
@@ -36,26 +38,28 @@ export class KeySpace {
     this.#namespace = namespace ? parseNamespace(namespace, keyPrefixSeparator) : initial;
     this.#isUnset = !namespace;
     this.#firstAssigned ??= this.#namespace;
+    this.#prefix = undefined;
     // The application may set a namespace right after it has created the Keyv.
     queueMicrotask(() => this.#warnIfUnset());
     queueMicrotask(() => this.#warnIfOverwritten());
+    queueMicrotask(() => this.#checkLayout());
   }
 
+  /** @throws SwitchmasterError `INVALID_OPTION` if the keys would lack a namespace that the application has set. */
   get prefix(): string {
-    return this.#options.prefixes.ofStore + this.#layout.prefixOf(this.#namespace);
+    if (this.#prefix !== undefined) return this.#prefix;
+    const conflict = this.#checkLayout();
+    if (conflict) throw new SwitchmasterError('INVALID_OPTION', conflict);
+    return (this.#prefix = this.#prefixOf(this.#namespace));
   }
 
-  /** Applications delete the keys that they list, so a listing is refused wherever `clear()` is. */
   prefixToList(namespace?: string): string {
-    assertCanDeleteRanges(this.#options);
-    if (!namespace) return this.prefix;
-    const { prefixes, keyPrefixSeparator } = this.#options;
-    return prefixes.ofStore + this.#layout.prefixOf(parseNamespace(namespace, keyPrefixSeparator));
+    const { prefix } = this;
+    return namespace ? this.#prefixOf(parseNamespace(namespace, this.#options.keyPrefixSeparator)) : prefix;
   }
 
   /** @throws SwitchmasterError `INVALID_OPTION` if the pattern is missing, or can only match keys outside the cache. */
   rangeOf(glob: string): StaleRange {
-    assertCanDeleteRanges(this.#options);
     if (typeof glob !== 'string' || glob === '')
       throw validate.invalid('pattern', "a Redis glob pattern, such as 'user:*'", validate.show(glob));
     if (glob === '*' || this.#layout.owns(glob)) return { prefix: this.prefix, glob };
@@ -76,20 +80,39 @@ export class KeySpace {
   #expectedNamespace(): string | undefined {
     const first = this.#firstAssigned;
     if (this.#namespace === first) return this.#configured;
-    if (this.owner) return this.owner.namespace || this.#options.namespace;
+    const { owner } = this.#keyv;
+    if (owner) return owner.namespace || this.#options.namespace;
     const wasDefault = first === 'keyv' || first === this.#options.namespace;
     return wasDefault ? this.#configured : first;
   }
 
+  #prefixOf(namespace: string): string {
+    return this.#options.prefixes.ofStore + this.#layout.prefixOf(namespace);
+  }
+
   #warnIfOverwritten(): void {
     const expected = this.#expectedNamespace() ?? this.#namespace;
-    if (expected === this.#namespace || this.#options.layout !== 'keyv' || this.#hasReportedOverwrite) return;
-    this.#hasReportedOverwrite = true;
-    warn(
-      'SWITCHMASTER_SETTING_IGNORED',
+    if (expected === this.#namespace || this.#options.layout !== 'keyv') return;
+    this.#warnOnce(
       `Keyv has replaced the store's namespace '${expected}' with '${this.#namespace}', so two caches may read or clear each other's entries. ` +
         'Give each Keyv its own store and set `namespace` on the Keyv, or use createStore({ namespace }).',
     );
+  }
+
+  /** Returns why operations are refused, if they are. It also warns, because Keyv hides the store's rejections. */
+  #checkLayout(): string | undefined {
+    const { layout } = this.#options;
+    // `keyv` is the default namespace of Keyv 5.
+    const isSet = this.#firstAssigned !== undefined && !this.#isUnset && this.#namespace !== 'keyv';
+    if (layout === 'keyv' || !isSet || !this.#keyv.addsNoPrefix) return undefined;
+    const conflict = `The store refuses all operations, because the namespace '${this.#namespace}' cannot be applied in the layout '${layout}'. Remove one of the two options, or use \`keyPrefix\`.`;
+    this.#warnOnce(conflict);
+    return conflict;
+  }
+
+  #warnOnce(message: string): void {
+    if (!this.#hasWarned) warn('SWITCHMASTER_SETTING_IGNORED', message);
+    this.#hasWarned = true;
   }
 
   #warnIfUnset(): void {
@@ -97,22 +120,8 @@ export class KeySpace {
     this.#isDefaultIntended = true;
     warn(
       'SWITCHMASTER_CACHE_NAMESPACE_UNSET',
-      `The Keyv has no namespace, so SwitchmasterStore prefixes its keys with '${this.prefix}', unlike @keyv/redis. ` +
+      `The Keyv has no namespace, so SwitchmasterStore prefixes its keys with '${this.#prefixOf(this.#namespace)}', unlike @keyv/redis. ` +
         `To share entries with @keyv/redis, set \`layout: 'no-namespace'\` on the store. To keep the current keys, set \`namespace: '${this.#namespace}'\` on the store.`,
     );
   }
-}
-
-export function assertCanDeleteRanges(options: ParsedStoreOptions): void {
-  if (!options.canDeleteRanges) throw new SwitchmasterError('INVALID_OPTION', ignoredPrefixMessage(options));
-}
-
-function ignoredPrefixMessage({ prefixes, canDeleteRanges }: ParsedStoreOptions): string {
-  const effect = canDeleteRanges
-    ? 'applications with the same namespace share their entries'
-    : 'keys(), iterator(), clear() and deleteByPattern() would include the keys of other applications, and refuse to run';
-  return (
-    `This client does not add its \`keyPrefix\` to the cache's keys, so ${effect}. ` +
-    `Set \`keyPrefix: '${prefixes.ignored}'\` on the store. To keep the current keys instead, pass a client without a prefix.`
-  );
 }

@@ -21,40 +21,66 @@ beforeEach(() => {
   return () => [warn, clock].forEach((spy) => spy.mockRestore());
 });
 
-test.each<[string, ttl: string | undefined, warnings: number, Wrap]>([
-  ['no Keyv', '60000', 0, (store) => store],
-  ['Keyv 5', '60000', 0, (store) => new Keyv({ store })],
-  ['a Keyv 5 that gets the store later', '60000', 0, (store) => Object.assign(new Keyv(), { store })],
-  ['a Keyv 5 with a ttl', '5000', 0, (store) => new Keyv({ store, ttl: 5000 })],
-  ['a Keyv 5 with the ttl 0', undefined, 0, (store) => new Keyv({ store, ttl: 0 })],
-  ['a second copy of Keyv 5', undefined, 1, (store) => new OtherKeyv5({ store })],
-  ['Keyv 6', undefined, 1, (store) => new Keyv6({ store })],
-  ['a Keyv 6 with a ttl', '5000', 0, (store) => new Keyv6({ store, ttl: 5000 })],
-])('with ttlMs and %s, entries get the TTL %s, with %i warnings', async (_, ttl, count, wrap) => {
+test.each<[string, ttl: string | undefined, Wrap]>([
+  ['no Keyv', '60000', (store) => store],
+  ['Keyv 5', '60000', (store) => new Keyv({ store })],
+  ['a Keyv 5 that gets the store later', '60000', (store) => Object.assign(new Keyv(), { store })],
+  ['a Keyv 5 with a ttl', '5000', (store) => new Keyv({ store, ttl: 5000 })],
+  ['a Keyv 5 with the ttl 0', undefined, (store) => new Keyv({ store, ttl: 0 })],
+  ['a Keyv 6 with a ttl', '5000', (store) => new Keyv6({ store, ttl: 5000 })],
+])('with ttlMs and %s, entries get the TTL %s', async (_, ttl, wrap) => {
   const [store, client] = await createScriptedStore({ ttlMs: 60_000, layout: 'keyv' });
   using send = vi.spyOn(client, 'sendCommand');
   const cache = wrap(store);
   for (const key of ['a', 'b']) await cache.set(key, 'value');
-  expect(send.mock.calls.map(([command]) => command[4])).toEqual([ttl, ttl]);
-  expect(warnings).toEqual(
-    Array(count).fill(expect.stringMatching(/`ttlMs` is ignored.*set `ttl` on the Keyv/)),
-  );
+  const writes = send.mock.calls.filter(([[name]]) => name === 'SET');
+  expect(writes.map(([command]) => command[4])).toEqual([ttl, ttl]);
+  expect(warnings).toEqual([]);
+});
+
+test.each<[string, Wrap]>([
+  ['a second copy of Keyv 5', (store) => new OtherKeyv5({ store })],
+  ['Keyv 6', (store) => new Keyv6({ store })],
+])('with ttlMs and %s, a write without a TTL fails', async (_, wrap) => {
+  const [store, client] = await createScriptedStore({ ttlMs: 60_000, layout: 'keyv' });
+  const cache = wrap(store);
+  expect(await cache.set('a', 'old', 5000)).toBe(true);
+  expect([await cache.set('a', 'new'), await cache.set('b', 'new')]).toEqual([false, false]);
+  expect([...client.data.keys()]).toEqual(['cache::key']);
+  expect(warnings).toEqual([expect.stringMatching(/`ttlMs` cannot be applied.*set `ttl` on the Keyv/)]);
+});
+
+test('with throwOnErrors, a TTL that is no number rejects, and keeps the previous value', async () => {
+  const [store, client] = await createScriptedStore({ throwOnErrors: true });
+  await expect(store.set('key', 'new', NaN)).rejects.toMatchObject({ code: 'INVALID_OPTION' });
+  expect(client.data.get('cache::key')).toBe('old');
 });
 
 const namespace = 'app';
 const useKeyPrefix = false;
 
-test.each<[LayoutName, string, key: string, warnings: number, Wrap]>([
-  ['json', 'Keyv 6', 'a', 1, (store) => new Keyv6({ store, namespace })],
-  ['no-namespace', 'Keyv 6', 'a', 1, (store) => new Keyv6({ store, namespace })],
-  ['keyv', 'Keyv 6', 'app::a', 0, (store) => new Keyv6({ store, namespace })],
-  ['json', 'Keyv 6 without a namespace', 'a', 0, (store) => new Keyv6({ store })],
-  ['json', 'Keyv 5', 'app:a', 0, (store) => new Keyv({ store, namespace })],
-  ['json', 'Keyv 5 without a prefix', 'a', 1, (store) => new Keyv({ store, namespace, useKeyPrefix })],
-  ['json', 'Keyv 5 without a prefix or a namespace', 'a', 0, (store) => new Keyv({ store, useKeyPrefix })],
-])('with the layout %s and %s, the key is %s, with %i warnings', async (layout, _, key, count, wrap) => {
+test.each<[LayoutName, string, key: string, Wrap]>([
+  ['keyv', 'Keyv 6', 'app::a', (store) => new Keyv6({ store, namespace })],
+  ['json', 'Keyv 6 without a namespace', 'a', (store) => new Keyv6({ store })],
+  ['json', 'Keyv 5', 'app:a', (store) => new Keyv({ store, namespace })],
+  ['json', 'Keyv 5 without a prefix or a namespace', 'a', (store) => new Keyv({ store, useKeyPrefix })],
+])('with the layout %s and %s, the key is %s', async (layout, _, key, wrap) => {
   const [store, client] = await createScriptedStore({ layout });
   await wrap(store).set('a', 'value');
   expect([...client.data.keys()]).toContain(key);
-  expect(warnings).toEqual(Array(count).fill(expect.stringContaining("namespace 'app' is ignored")));
+  expect(warnings).toEqual([]);
+});
+
+test.each<[LayoutName, string, Wrap]>([
+  ['json', 'Keyv 6', (store) => new Keyv6({ store, namespace })],
+  ['no-namespace', 'Keyv 6', (store) => new Keyv6({ store, namespace })],
+  ['json', 'Keyv 5 without a prefix', (store) => new Keyv({ store, namespace, useKeyPrefix })],
+])('the layout %s refuses the namespace of %s', async (layout, _, wrap) => {
+  const [store, client] = await createScriptedStore({ layout });
+  wrap(store);
+  await expect(store.setMany([{ key: 'a', value: 'value' }])).rejects.toMatchObject({
+    code: 'INVALID_OPTION',
+  });
+  expect([...client.data.keys()]).toEqual(['cache::key']);
+  expect(warnings).toEqual([expect.stringContaining("namespace 'app' cannot be applied")]);
 });

@@ -1,10 +1,11 @@
 import type { Keyv } from 'keyv';
-import { warn } from '@switchmaster/core/internal';
-import { skipDefaultTtl } from './layout/cacheable-tags.ts';
+import { SwitchmasterError } from '@switchmaster/core';
+import { validate, warn } from '@switchmaster/core/internal';
+import { isTagState, skipDefaultTtl } from './layout/cacheable-tags.ts';
 import type { ParsedStoreOptions } from './options.ts';
 
-const ttlIgnored =
-  "The store's `ttlMs` is ignored under Keyv 6 or a second copy of Keyv 5, so entries without a TTL never expire. " +
+const ttlNotApplied =
+  "The store's `ttlMs` cannot be applied under Keyv 6 or a second copy of Keyv 5, so entries without a TTL are not stored. " +
   'Remove it, and set `ttl` on the Keyv.';
 
 const readsNotCached =
@@ -12,16 +13,19 @@ const readsNotCached =
   'format under Keyv 6 or a second copy of Keyv 5. Use createStore(), or the default serialization without compression.';
 
 /**
- * Applies the options that depend on the Keyv around a store, or warns that they have no effect. The store can access only
+ * Applies the options that depend on the Keyv around a store, or reports that it cannot. The store can access only
  * a Keyv from its own copy of the `keyv` package.
  */
 export class KeyvSettings {
   /** Whether a Keyv of any version uses the store. */
   hasKeyv = false;
   isKeyv6 = false;
+  /** The first Keyv that took the store, if it is known. */
+  owner: Keyv | undefined;
   readonly #options: ParsedStoreOptions;
-  readonly #warnings = new Set<string>();
   #keyv: Keyv | undefined;
+  #hasWarnedOfTtl = false;
+  #hasWarnedOfMemory = false;
 
   constructor(options: ParsedStoreOptions) {
     this.#options = options;
@@ -31,9 +35,15 @@ export class KeyvSettings {
     return (this.#keyv ?? this.#options).throwOnErrors;
   }
 
+  /** Whether the Keyv is known to leave its namespace out of the keys. */
+  get addsNoPrefix(): boolean {
+    return this.isKeyv6 || this.#keyv?.useKeyPrefix === false;
+  }
+
   attach(keyv: Keyv): void {
     const { throwOnErrors, ttlMs } = this.#options;
     this.#keyv = keyv;
+    this.owner ??= keyv;
     // Otherwise Keyv would swallow the store's rejections.
     if (throwOnErrors) keyv.throwOnErrors = true;
     // Keyv's constructor has not copied its own `ttl` from `opts` yet.
@@ -41,13 +51,21 @@ export class KeyvSettings {
     if (keyv.ttl ?? keyv.opts.ttl) keyv.hooks.addHandler('preSet', skipDefaultTtl);
   }
 
-  /** The TTL of a write that reaches the store without one. Keyv also passes none for the TTL 0, which means no expiry. */
-  missingTtlMs(): number {
-    const { ttlMs } = this.#options;
-    if (ttlMs === undefined || this.#keyv) return Infinity;
-    if (!this.hasKeyv) return ttlMs;
-    this.#warnOnce(ttlIgnored);
-    return Infinity;
+  /** Converts the TTL of a write to milliseconds. Returns an error if the entry would not expire as the application intends. */
+  ttlMsOf(key: string, ttl: unknown): number | SwitchmasterError {
+    if (ttl === undefined || ttl === null) return this.#missingTtlMs(key);
+    // An environment variable is a string: treat '' as Keyv treats `undefined`, and '0' as it treats 0.
+    if (typeof ttl === 'string' && Number(ttl) === 0)
+      return ttl.trim() === '' ? (this.#options.ttlMs ?? Infinity) : Infinity;
+    const ttlMs = typeof ttl === 'object' || typeof ttl === 'boolean' ? NaN : Number(ttl);
+    if (!Number.isNaN(ttlMs)) return ttlMs;
+    const actual = `${validate.show(ttl)}. Entries with an invalid TTL are not stored. Check the \`ttl\` passed to set() or to the cache module.`;
+    return this.#refuseTtl(validate.invalid('ttl', 'a duration in milliseconds', actual));
+  }
+
+  /** Serializes a value as the Keyv would. */
+  async serialize(value: unknown): Promise<string> {
+    return ((await this.#keyv?.serializeData({ value })) as string | undefined) ?? JSON.stringify({ value });
   }
 
   /** Implements `HiddenExpiry`. A write is decoded too, because Keyv 5 starts its TTL before it serializes the entry. */
@@ -56,23 +74,26 @@ export class KeyvSettings {
     if (this.#keyv) return decodeExpiry(this.#keyv, text);
     if (!this.hasKeyv) return Infinity;
     if (ttlMs !== undefined) return Date.now() + ttlMs;
-    this.#warnOnce(readsNotCached);
+    if (!this.#hasWarnedOfMemory) warn('SWITCHMASTER_SETTING_IGNORED', readsNotCached);
+    this.#hasWarnedOfMemory = true;
     return -Infinity;
   }
 
-  /** Warns if neither the layout nor Keyv adds the namespace to the keys. `keyv` is the default namespace of Keyv 5. */
-  checkNamespace(namespace: string): void {
-    const { layout } = this.#options;
-    const addsNoPrefix = this.isKeyv6 || this.#keyv?.useKeyPrefix === false;
-    if (layout === 'keyv' || namespace === 'keyv' || !addsNoPrefix) return;
-    this.#warnOnce(
-      `The cache namespace '${namespace}' is ignored, because the layout '${layout}' has no namespaces. Remove one of the two options.`,
-    );
+  /** Keyv also passes no TTL for 0, which means no expiry. So only the Keyv itself can apply a default. */
+  #missingTtlMs(key: string): number | SwitchmasterError {
+    const { ttlMs } = this.#options;
+    if (ttlMs === undefined || this.#keyv) return Infinity;
+    if (!this.hasKeyv) return ttlMs;
+    return isTagState(key)
+      ? Infinity
+      : this.#refuseTtl(new SwitchmasterError('INVALID_OPTION', ttlNotApplied));
   }
 
-  #warnOnce(message: string): void {
-    if (!this.#warnings.has(message)) warn('SWITCHMASTER_SETTING_IGNORED', message);
-    this.#warnings.add(message);
+  /** Also warns, because cache-manager and Nest hide failed writes. */
+  #refuseTtl(error: SwitchmasterError): SwitchmasterError {
+    if (!this.#hasWarnedOfTtl) warn('SWITCHMASTER_SETTING_IGNORED', error.message);
+    this.#hasWarnedOfTtl = true;
+    return error;
   }
 }
 

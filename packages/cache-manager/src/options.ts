@@ -25,13 +25,13 @@ export interface BreakerOptions {
 /** Options of the journal, which keeps deleted values from reappearing after a failover. */
 export interface JournalOptions {
   /**
-   * The maximum number of stale keys, and of recent deletes, to remember by name. Further stale keys are recorded in a
-   * filter of 1 MiB, and found with `SCAN`. Default: 10000.
+   * The maximum number of stale keys, of recent deletes and of recent writes to remember by name. Further stale keys are
+   * recorded in a filter of 1 MiB, and found with `SCAN`. Default: 10000.
    */
   readonly maxKeys?: number | undefined;
   /**
-   * Deletes that succeeded within this many milliseconds before a failover are repeated, unless the new master provably
-   * has them. Default: 10000.
+   * Keys that were deleted or set within this many milliseconds before a failover are deleted, unless the new master
+   * provably has the change. Default: 10000.
    */
   readonly windowMs?: number | undefined;
 }
@@ -80,8 +80,8 @@ export interface StoreOptions {
    */
   readonly keyPrefixSeparator?: string | undefined;
   /**
-   * Makes failed reads, writes and listings reject. A rejected `set()` does not delete the previous value. Set it if a miss
-   * would be a wrong answer, as for revoked sessions. Default: `false`.
+   * Makes failed reads and writes reject, and keeps the store from deleting the key of a `set()` that failed, waited for a
+   * failover or may have been lost. Set it if a miss would be a wrong answer, as for sessions. Default: `false`.
    */
   readonly throwOnErrors?: boolean | undefined;
   /**
@@ -96,7 +96,7 @@ export interface StoreOptions {
   readonly layout?: LayoutName | undefined;
   /**
    * The TTL for a `set()` that has none, in milliseconds. Default: the TTL of cache-manager or Nest, or else no expiry.
-   * If you create the Keyv yourself, its `ttl` takes precedence. Keyv 6 ignores this option, so set its `ttl` instead.
+   * If you create the Keyv yourself, its `ttl` takes precedence. Under Keyv 6, set its `ttl` instead, or such a `set()` fails.
    * It takes precedence over Cacheable's `ttl`, and does not apply to the keys in which Cacheable tracks tags.
    */
   readonly ttlMs?: number | undefined;
@@ -122,8 +122,6 @@ export interface ParsedStoreOptions {
   readonly keyPrefixSeparator: string;
   readonly throwOnErrors: boolean;
   readonly layout: LayoutName;
-  /** `false` if only an ignored prefix would have separated the store's keys from those of other applications. */
-  readonly canDeleteRanges: boolean;
   readonly ttlMs: number | undefined;
   readonly readTimeoutMs: number;
   readonly writeTimeoutMs: number;
@@ -151,7 +149,6 @@ export function parseStoreOptions(options: StoreOptions, caller: Caller = 'creat
     keyPrefixSeparator,
     throwOnErrors: validate.flag(options.throwOnErrors, 'throwOnErrors', false),
     layout,
-    canDeleteRanges: layout === 'keyv' || !prefixes.ignored,
     ttlMs: parseTtl(options.ttlMs),
     readTimeoutMs: validate.duration(options.readTimeoutMs, 'readTimeoutMs', 250),
     writeTimeoutMs: validate.duration(options.writeTimeoutMs, 'writeTimeoutMs', 500),

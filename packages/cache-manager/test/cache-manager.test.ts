@@ -165,7 +165,7 @@ describe("Nest's CacheModule", () => {
     const stores = [createStore({ client: redis, layout: 'json' })];
     const imports = [CacheModule.register({ namespace: 'shop', stores })];
     await (await Test.createTestingModule({ imports }).compile()).close();
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining("'shop' is ignored"), {
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("'shop' cannot be applied"), {
       type: 'SwitchmasterWarning',
       code: 'SWITCHMASTER_SETTING_IGNORED',
     });

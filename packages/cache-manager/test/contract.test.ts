@@ -304,41 +304,33 @@ describe('errors', () => {
   });
 
   it.each([
-    ['', undefined, 'none', 0],
-    ['', 600_000, 10, 0],
-    ['0', 600_000, 'none', 0],
-    ['120000', 600_000, 2, 0],
-    [{ ttl: 60 }, 600_000, 10, 1],
-    ['1h', 600_000, 10, 1],
-    [NaN, 600_000, 10, 1],
-    [NaN, undefined, 'none', 1],
-  ])(
-    'a TTL of %o with `ttlMs: %s` sets this expiry in minutes: %s',
-    async (ttl, ttlMs, minutes, warnings) => {
-      using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-      const keyv = autoDisconnect(createStore({ client: redis, ttlMs, ...longTimeouts }));
-      await keyv.set('a', 1, ttl as number);
-      await keyv.setMany([{ key: 'b', value: 2, ttl: ttl as number }]);
-      expect(await keyv.getMany(['a', 'b'])).toEqual([1, 2]);
-      const left = await Promise.all(['cache::a', 'cache::b'].map((key) => redis.pttl(key)));
-      expect(left.map((ms) => (ms === -1 ? 'none' : Math.ceil(ms / 60_000)))).toEqual([minutes, minutes]);
-      expect(warn).toHaveBeenCalledTimes(warnings);
-    },
-  );
+    ['', undefined, 'none'],
+    ['', 600_000, 10],
+    ['0', 600_000, 'none'],
+    ['120000', 600_000, 2],
+  ])('a TTL of %o with `ttlMs: %s` sets this expiry in minutes: %s', async (ttl, ttlMs, minutes) => {
+    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    const keyv = autoDisconnect(createStore({ client: redis, ttlMs, ...longTimeouts }));
+    await keyv.set('a', 1, ttl as unknown as number);
+    await keyv.setMany([{ key: 'b', value: 2, ttl: ttl as unknown as number }]);
+    expect(await keyv.getMany(['a', 'b'])).toEqual([1, 2]);
+    const left = await Promise.all(['cache::a', 'cache::b'].map((key) => redis.pttl(key)));
+    expect(left.map((ms) => (ms === -1 ? 'none' : Math.ceil(ms / 60_000)))).toEqual([minutes, minutes]);
+    expect(warn).not.toHaveBeenCalled();
+  });
 
-  it.each([NaN, '60s'])('a TTL of %s is reported once, and the values are stored', async (ttl) => {
-    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-    onTestFinished(() => warn.mockRestore());
-    const store = autoDisconnect(new SwitchmasterStore({ client: redis }));
+  it.each([NaN, '1h', { ttl: 60 }])('a TTL of %o is a failed write, with one warning', async (ttl) => {
+    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    const keyv = autoDisconnect(createStore({ client: redis, ttlMs: 600_000, ...longTimeouts }));
     const errors: SwitchmasterError[] = [];
-    store.on('error', (error) => errors.push(error));
-    await store.set('a', '1', ttl as number);
-    await store.setMany([{ key: 'b', value: '2', ttl: ttl as number }]);
-    expect(await store.getMany(['a', 'b'])).toEqual(['1', '2']);
-    expect(errors.map(({ message }) => message)).toEqual([
-      expect.stringContaining('`ttl`: expected a duration in milliseconds'),
-    ]);
-    expect(warn).toHaveBeenCalledWith(errors[0]?.message, {
+    (keyv.store as SwitchmasterStore).on('error', (error) => errors.push(error));
+    await keyv.set('a', 'old');
+    expect(await keyv.set('a', 1, ttl as number)).toBe(false);
+    expect(await keyv.setMany([{ key: 'b', value: 2, ttl: ttl as number }])).toEqual([false]);
+    expect(await redis.exists('cache::a', 'cache::b')).toBe(0);
+    const invalid: unknown = expect.stringContaining('`ttl`: expected a duration in milliseconds');
+    expect(errors.map(({ message }) => message)).toEqual([invalid, invalid]);
+    expect(warn).toHaveBeenCalledExactlyOnceWith(errors[0]?.message, {
       type: 'SwitchmasterWarning',
       code: 'SWITCHMASTER_SETTING_IGNORED',
     });

@@ -2,6 +2,7 @@
 import { until } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { Redis as Valkey } from 'iovalkey';
+import { createClient } from 'redis';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createLegacyStore, createStore, SwitchmasterStore } from '../src/index.ts';
 import { KeyFilter } from '../src/journal/key-filter.ts';
@@ -15,11 +16,12 @@ it.each([false, true])(
   'detects the prefix without connecting, with auto-pipelining %s',
   (enableAutoPipelining) => {
     const options = { ...prefixed, enableAutoPipelining };
-    const clients = [new Redis(master.url, options), new Valkey(master.url, options)].map(autoDisconnect);
-    expect(clients.map((client) => [parseKeyPrefixes(undefined, client), client.status])).toEqual([
-      [{ ofClient: 'p:', ofStore: '', ignored: '' }, 'wait'],
-      [{ ofClient: '', ofStore: '', ignored: 'p:' }, 'wait'],
-    ]);
+    const [redis, valkey] = [new Redis(master.url, options), new Valkey(master.url, options)].map(
+      autoDisconnect,
+    );
+    expect(parseKeyPrefixes(undefined, redis)).toEqual({ ofClient: 'p:', ofStore: '' });
+    expect(parseKeyPrefixes('p:', valkey)).toEqual({ ofClient: '', ofStore: 'p:' });
+    expect([redis?.status, valkey?.status]).toEqual(['wait', 'wait']);
   },
 );
 
@@ -29,7 +31,7 @@ it("detects the prefix from the command that ioredis' call() builds", () => {
   Reflect.set(client, 'call', function (this: Redis, _command: string, key: string): unknown {
     return Reflect.apply(Reflect.get(Redis.prototype, 'call'), this, ['ECHO', key]);
   });
-  expect(parseKeyPrefixes(undefined, client)).toEqual({ ofClient: '', ofStore: '', ignored: 'p:' });
+  expect(parseKeyPrefixes('p:', client)).toEqual({ ofClient: '', ofStore: 'p:' });
 });
 
 it.each(['', 'other:', 1])("rejects the prefix %j beside the client's, on every client", (keyPrefix) => {
@@ -37,41 +39,27 @@ it.each(['', 'other:', 1])("rejects the prefix %j beside the client's, on every 
     expect(() => createStore({ client, keyPrefix: keyPrefix as string })).toThrow("begins with the client's");
 });
 
-it('refuses to delete ranges that only an ignored prefix would limit, and warns once', async () => {
-  await master.node.command('SET', 'foreign', '1');
-  const client = autoDisconnect(new Valkey(master.url, prefixed));
-  const store = autoDisconnect(createLegacyStore(master.options({ client, layout: 'json' })));
-  await expect(store.reset()).rejects.toThrow("Set `keyPrefix: 'p:'` on the store");
-  await store.disconnect();
-  await expect(store.deleteByPattern('f*')).rejects.toMatchObject({ code: 'INVALID_OPTION' });
-  expect([await master.keys(), master.warnings.length]).toEqual([['foreign'], 1]);
+it.each([createStore, createLegacyStore])('refuses a prefix that the client does not add (%#)', (create) => {
+  const options = { url: master.url, keyPrefix: 'p:' };
+  for (const client of [createClient(options), new Valkey(master.url, prefixed)])
+    expect(() => create({ client })).toThrow(/Set `keyPrefix: 'p:'` on the store.*a client without a prefix/);
 });
 
-it.each(['json', 'no-namespace'] as const)(
-  'refuses to list foreign keys in the layout %s',
-  async (layout) => {
-    await master.node.command('SET', 'foreign', '1');
-    const client = autoDisconnect(new Valkey(master.url, prefixed));
-    const keyv = autoDisconnect(createStore(master.options({ client, layout })));
-    const fix = "Set `keyPrefix: 'p:'` on the store";
-    await expect((keyv.store as SwitchmasterStore).keys('f*')).rejects.toThrow(fix);
-    await expect(keyv.iterator?.(undefined).next()).rejects.toThrow(fix);
-  },
-);
-
-it.each([undefined, 'p:'])(
-  'a full journal spares foreign keys, with the store prefix %s',
-  async (keyPrefix) => {
-    const falsePositives = vi.spyOn(KeyFilter.prototype, 'matches').mockReturnValue(true);
-    onTestFinished(() => falsePositives.mockRestore());
-    await master.node.command('SET', 'foreign', '1');
-    const client = autoDisconnect(new Valkey(master.url, prefixed));
-    const options = master.options({ client, keyPrefix, layout: 'no-namespace', journal: { maxKeys: 1 } });
-    const store = autoDisconnect(new SwitchmasterStore(options));
-    const entries = ['a', 'b', 'c'].map((key) => ({ key, value: 'old' }));
-    await store.setMany(entries);
-    await master.denying(['set'], () => store.setMany(entries));
-    await until(() => store.stats.journal === 0);
-    expect(await master.keys()).toEqual(['foreign']);
-  },
-);
+it('a full journal spares foreign keys', async () => {
+  const falsePositives = vi.spyOn(KeyFilter.prototype, 'matches').mockReturnValue(true);
+  onTestFinished(() => falsePositives.mockRestore());
+  await master.node.command('SET', 'foreign', '1');
+  const client = autoDisconnect(new Valkey(master.url, prefixed));
+  const options = master.options({
+    client,
+    keyPrefix: 'p:',
+    layout: 'no-namespace',
+    journal: { maxKeys: 1 },
+  });
+  const store = autoDisconnect(new SwitchmasterStore(options));
+  const entries = ['a', 'b', 'c'].map((key) => ({ key, value: 'old' }));
+  await store.setMany(entries);
+  await master.denying(['set'], () => store.setMany(entries));
+  await until(() => store.stats.journal === 0);
+  expect(await master.keys()).toEqual(['foreign']);
+});

@@ -14,7 +14,7 @@ function createReplayer(
     queue,
     journal,
     layout: layouts.keyv('::'),
-    prefixes: { ofClient: '', ofStore: '', ignored: '' },
+    prefixes: { ofClient: '', ofStore: '' },
     timeoutMs: 500,
     onRejected,
   });
