@@ -2,7 +2,7 @@
 import { createResolver } from '@switchmaster/core';
 import { startCluster, until } from '@switchmaster/testing';
 import { createStore, type SwitchmasterStore } from '../src/index.ts';
-import { sessionTimeouts, Visitors } from '../test/sessions.ts';
+import { sessionOptions, Visitors } from '../test/sessions.ts';
 
 /**
  * Runs 500 sessions at 500 visits per second through planned failovers and crashes: `pnpm bench:sessions [planned]
@@ -13,7 +13,7 @@ const faults = Array.from({ length: planned + crashes }, (_, at) => (at < planne
 
 await using cluster = await startCluster({ replicas: 2, sentinels: 3, downAfterMs: 1000 });
 const resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
-const keyv = createStore({ resolver, namespace: 'sessions', ...sessionTimeouts });
+const keyv = createStore({ resolver, namespace: 'sessions', ...sessionOptions });
 const visitors = new Visitors(keyv, 500);
 await visitors.start(500);
 

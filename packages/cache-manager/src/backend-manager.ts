@@ -1,6 +1,7 @@
 // Nest disconnects its stores before the last requests have finished. Those requests read, change and write entries, so
 // every operation must still work. They share one late backend, which does not keep the process alive and closes when idle.
 
+import type { SwitchmasterError } from '@switchmaster/core';
 import { clock } from './clock.ts';
 import { Backend, type BackendListener } from './backend.ts';
 import type { ParsedStoreOptions } from './options.ts';
@@ -18,7 +19,7 @@ export class BackendManager {
   readonly #options: ParsedStoreOptions;
   readonly #listener: BackendListener;
   #latest: Backend;
-  #closing: Promise<void> | undefined;
+  #closing: Promise<SwitchmasterError | undefined> | undefined;
   #idleTimer: NodeJS.Timeout | undefined;
   #wasUsed = false;
   #readRetryAt = 0;
@@ -47,7 +48,8 @@ export class BackendManager {
     this.#idleTimer?.ref();
   }
 
-  close(): Promise<void> {
+  /** Resolves with an error if invalidations remain. */
+  close(): Promise<SwitchmasterError | undefined> {
     clock.clearInterval(this.#idleTimer);
     this.#idleTimer = undefined;
     return (this.#closing ??= this.#latest.connection.close());

@@ -12,3 +12,10 @@ export const clock: Pick<
 
 /** The time since `start`, within one event-loop iteration. Anything beyond 100 ms is a stall, and does not count. */
 export const activeMsSince = (start: number): number => Math.min(100, clock.now() - start);
+
+/** Waits for `ms`, or until `work` has settled. It keeps the process alive meanwhile. */
+export async function within(ms: number, work?: Promise<unknown>): Promise<void> {
+  let timer: NodeJS.Timeout | undefined;
+  const elapsed = new Promise((resolve) => (timer = clock.setTimeout(resolve, ms)));
+  await (work ? Promise.race([work, elapsed]) : elapsed).finally(() => clock.clearTimeout(timer));
+}

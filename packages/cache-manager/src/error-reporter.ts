@@ -97,16 +97,22 @@ export class ErrorReporter {
     if (reply instanceof Failure && this.throwsOnErrors) throw this.explain(reply.toError());
   }
 
-  /** Reports even while the breaker is open, because the journal cannot repeat the deletes that a listing was meant for. */
-  reportIncompleteListing(failure: Failure): void {
+  /** Always throws, because the journal cannot repeat the deletes that a listing was meant for. */
+  rejectListing(failure: Failure): never {
     const { code, message, cause, permanent } = this.explain(failure.toError());
     const error = new SwitchmasterError(code, `The list of cache keys may be incomplete. ${message}`, {
       cause,
       permanent,
     });
     this.#options.emit(error);
-    if (this.throwsOnErrors) throw error;
-    this.#warnOnce('SWITCHMASTER_CACHE_MAY_BE_STALE', 'listing', error.message);
+    throw error;
+  }
+
+  reportAbandonedTag(): void {
+    const message =
+      'invalidateTag() failed and will not be repeated, because `journal.maxKeys` tags are pending, or the cache has a custom serializer. Call it again when Redis is available.';
+    this.#options.emit(new SwitchmasterError('MASTER_UNREACHABLE', message));
+    this.#warnOnce('SWITCHMASTER_CACHE_MAY_BE_STALE', 'tag', message);
   }
 
   /** Reports that no client could be created. */
@@ -116,11 +122,13 @@ export class ErrorReporter {
   }
 
   /** Reports that the store has closed although its journal is not empty. */
-  reportAbandonedDeletes(): void {
+  reportAbandonedDeletes(): SwitchmasterError {
     const message =
       'The cache was disconnected before Redis accepted all invalidations. Other processes can read the old values until their TTL ends.';
-    this.#options.emit(new SwitchmasterError('CLOSED', message));
+    const error = new SwitchmasterError('CLOSED', message, { cause: this.#options.diagnose() });
+    this.#options.emit(error);
     if (this.#options.hasConnected()) this.#warnOnce('SWITCHMASTER_CACHE_MAY_BE_STALE', 'abandoned', message);
+    return error;
   }
 
   /** Call this before the resolver is closed, while it still knows why there is no master. */

@@ -54,7 +54,6 @@ describe('throwOnErrors', () => {
         keyv.delete('c'),
         keyv.deleteMany(['c']),
         keyv.clear(),
-        keyv.iterator?.(undefined).next(),
       ]),
     );
     expect(results).toEqual(results.map(() => expected));
@@ -87,14 +86,15 @@ describe('throwOnErrors', () => {
   });
 });
 
-it('reports an iteration whose values could not be read', async () => {
+it('rejects an iteration whose values could not be read', async () => {
   const store = autoDisconnect(bareStore());
   await store.set('a', '1');
-  await master.denying(['get'], () => store.iterator().next());
-  expect(master.warnings).toContainEqual(expect.stringContaining('may be incomplete. GET failed'));
+  await master.denying(['get'], () =>
+    expect(store.iterator().next()).rejects.toThrow('may be incomplete. GET failed'),
+  );
 });
 
-it('while the breaker is open, listings are reported, and throwOnErrors serves no stale value', async () => {
+it('while the breaker is open, listings reject, and throwOnErrors serves no stale value', async () => {
   const options = { readTimeoutMs: 50, memory: { ttlMs: 1 } };
   const store = autoDisconnect(bareStore(options));
   const throwingStore = autoDisconnect(bareStore({ ...options, ...throwing }));
@@ -103,7 +103,7 @@ it('while the breaker is open, listings are reported, and throwOnErrors serves n
   store.on('error', ({ message }) => messages.push(message));
   await master.whileDown(async () => {
     await until(() => store.state !== 'closed' && throwingStore.state !== 'closed');
-    expect([await store.keys(), (await store.iterator().next()).done]).toEqual([[], true]);
+    expect(await outcomes([store.keys(), store.iterator().next()])).toEqual(['rejected', 'rejected']);
     expect(messages.filter((message) => message.includes('may be incomplete'))).toHaveLength(2);
     await expect(throwingStore.keys()).rejects.toThrow('may be incomplete');
     await expect(throwingStore.get('a')).rejects.toThrow('GET was not sent');

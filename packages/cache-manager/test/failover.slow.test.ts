@@ -169,11 +169,11 @@ describe.each(selectedSetups)('with %s', (_, open) => {
     await eventually(async () => expect(await keyv.get('a')).toBe(3));
   });
 
-  it('lets reads pass a write from the first event of a failover, and sends it if no hold follows', async () => {
+  it('lets reads pass a write from the first event of a failover, and deletes its key if no hold follows', async () => {
     const [cluster, resolver] = await clusterAndResolver({ downAfterMs: 60_000 });
     const follow = vi.spyOn(resolver, 'follow');
     const keyv = await open(resolver, { writeTimeoutMs: 20_000 });
-    await keyv.set('a', 1);
+    await keyv.setMany(['a', 'b'].map((key) => ({ key, value: 1 })));
     const master = await cluster.master();
     await master.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
     for (const [follower] of follow.mock.calls) follower.prepare?.(40);
@@ -181,7 +181,7 @@ describe.each(selectedSetups)('with %s', (_, open) => {
     await setImmediate();
     expect(await keyv.get('a')).toBe(1);
     await master.command('CLIENT', 'UNPAUSE');
-    expect(await write).toBe(true);
+    expect([await write, await master.command('EXISTS', 'cache::b')]).toEqual([false, 0]);
   });
 
   it('suspends timeouts until the first reply after a hold', async () => {
@@ -245,6 +245,8 @@ describe('memory', () => {
     await keyv.set('c', 3);
     expect(await keyv.get('c')).toBe(3);
     expect(storeOf(keyv).stats.stale).toBeGreaterThan(0);
+    // `disconnect()` waits for the invalidations.
+    await Promise.all(cluster.nodes.map((node) => cluster.restart(node)));
   });
 });
 

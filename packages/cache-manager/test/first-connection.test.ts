@@ -110,7 +110,7 @@ test.each([
   const store = new SwitchmasterStore({ client, readTimeoutMs: 20 });
   const endedAt = store[method]('key', 'value').then(now);
   await vi.advanceTimersByTimeAsync(3000);
-  await Promise.all([store.disconnect(), vi.advanceTimersByTimeAsync(3000)]);
+  await Promise.allSettled([store.disconnect(), vi.advanceTimersByTimeAsync(20_000)]);
   expect(await endedAt).toBe(waitedMs);
 });
 

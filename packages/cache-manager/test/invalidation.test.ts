@@ -45,10 +45,10 @@ beforeEach(async () => {
   return () => warn.mockRestore();
 });
 
-async function open(options: StoreOptions = {}): Promise<SwitchmasterStore> {
+async function open(options: StoreOptions = {}, onAbandoned?: () => void): Promise<SwitchmasterStore> {
   const resolver = { name: cluster.name, sentinels: cluster.sentinels };
   const store = new SwitchmasterStore({ resolver, breaker: { retryMs: 20 }, ...longTimeouts, ...options });
-  onTestFinished(() => store.disconnect());
+  onTestFinished(() => store.disconnect().catch(onAbandoned));
   await store.ready();
   return store;
 }
@@ -162,17 +162,6 @@ describe('disconnect()', () => {
       }),
   );
 
-  it('keeps a failed delete for the next connection', async () => {
-    const store = await open();
-    await store.set('a', 'old');
-    await withConfig('min-replicas-to-write', '1', async () => {
-      await store.delete('a');
-      await store.disconnect();
-    });
-    expect(await store.get('a')).toBeUndefined();
-    await eventually(async () => expect(await storedKeys()).toEqual([]));
-  });
-
   it('waits for a running clear()', async () => {
     const store = await open();
     await store.setMany(Array.from({ length: 2000 }, (_, at) => ({ key: `k${at}`, value: 'old' })));
@@ -206,7 +195,8 @@ describe('disconnect()', () => {
       const before = snapshotHandles();
       const client = await createClient({ socket: { host: master.host, port: master.port } }).connect();
       const resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
-      const store = await open({ resolver, writeTimeoutMs: 20, ...(closed === 'client' && { client }) });
+      const options = { resolver, writeTimeoutMs: 20, ...(closed === 'client' && { client }) };
+      const store = await open(options, () => {});
       const codes: string[] = [];
       store.on('error', ({ code }) => codes.push(code));
       await store.disconnect();

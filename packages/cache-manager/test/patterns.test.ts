@@ -80,7 +80,8 @@ it('yields to the event loop while it compares keys with patterns, and still hid
 it('repeats the deletes that a restart of the master has lost, and no others', async () => {
   const resolver = createResolver({ name: master.cluster.name, sentinels: master.cluster.sentinels });
   onTestFinished(() => resolver.close());
-  const store = await open(['user:1', 'page', 'kept'], { resolver });
+  const store = await open(['user:1', 'page'], { resolver });
+  await master.node.command('SET', 'cache::kept', 'old');
   await master.node.command('SAVE');
   await Promise.all([store.deleteByPattern('user:*'), store.delete('page')]);
   const losses: unknown[] = [];

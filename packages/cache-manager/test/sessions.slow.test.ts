@@ -4,16 +4,16 @@ import type { Keyv } from 'keyv';
 import { expect, it, onTestFinished } from 'vitest';
 import { createStore, type SwitchmasterStore } from '../src/index.ts';
 import { clientKinds } from './clients.ts';
-import { sessionTimeouts, Visitors } from './sessions.ts';
+import { sessionOptions, Visitors } from './sessions.ts';
 
 it.each(['failover', 'kill'] as const)('no session is lost in a %s, with any client', async (fault) => {
   const cluster = await startCluster({ replicas: 2, sentinels: 3 });
   const resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
   const clients = await Promise.all(clientKinds.map(({ connect }) => connect(resolver)));
   const stores: Keyv[] = [
-    createStore({ resolver, namespace: 'own', ...sessionTimeouts }),
+    createStore({ resolver, namespace: 'own', ...sessionOptions }),
     ...clients.map(({ client }, i) =>
-      createStore({ client, resolver, namespace: `client-${i}`, ...sessionTimeouts }),
+      createStore({ client, resolver, namespace: `client-${i}`, ...sessionOptions }),
     ),
   ];
   onTestFinished(async () => {

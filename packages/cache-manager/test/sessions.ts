@@ -6,8 +6,8 @@ interface Session {
   readonly visits: number;
 }
 
-/** Longer than a failover, because a miss would log the user out. */
-export const sessionTimeouts = { readTimeoutMs: 10_000, writeTimeoutMs: 10_000 };
+/** Redis holds the only copy, and a miss would log the user out. The timeouts outlast a failover. */
+export const sessionOptions = { throwOnErrors: true, readTimeoutMs: 10_000, writeTimeoutMs: 10_000 };
 
 /** Simulates returning visitors. Each visit reads a session and writes it back with a new TTL. */
 export class Visitors {

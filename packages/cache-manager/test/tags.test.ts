@@ -1,5 +1,6 @@
 import { CacheTags } from '@cacheable/utils';
 import { SwitchmasterError } from '@switchmaster/core';
+import { until } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { Keyv } from 'keyv';
 import { Keyv as Keyv6 } from 'keyv6';
@@ -120,11 +121,11 @@ it('without EVAL, setMany() raises a counter of two digits among other entries',
   expect(await store.getMany([counter, 'page'])).toEqual([21, 10]);
 });
 
-it('without EVAL, a counter that cannot be read is not written', async () => {
+it('without EVAL, a counter that cannot be read is not lowered', async () => {
   const store = autoDisconnect(createStore(master.options()));
   await store.set(counter, 2);
   await master.denying(['get', 'eval'], () => new CacheTags({ store }).invalidateTag('product'));
-  expect(await store.get(counter)).toBe(2);
+  expect(await store.get(counter)).toBeGreaterThanOrEqual(2);
 });
 
 it('clear() deletes a counter, and a pattern does not', async () => {
@@ -135,3 +136,34 @@ it('clear() deletes a counter, and a pattern does not', async () => {
   await store.clear();
   expect(await master.keys()).toEqual([]);
 });
+
+it('a failed invalidateTag() takes effect in its own process at once, and is repeated', async () => {
+  const [store, other] = [0, 1].map(() => autoDisconnect(createStore(master.options()))) as [Keyv, Keyv];
+  const tags = new CacheTags({ store });
+  await tags.setKeyTags('page', ['product']);
+  await master.node.command('CONFIG', 'SET', 'maxmemory', '1');
+  try {
+    await tags.invalidateTag('product');
+    expect(await tags.isKeyStale('page')).toBe(true);
+  } finally {
+    await master.node.command('CONFIG', 'SET', 'maxmemory', '0');
+  }
+  await store.disconnect();
+  expect(await new CacheTags({ store: other }).isKeyStale('page')).toBe(true);
+});
+
+it.each([false, true])(
+  'an entry that only Cacheable has in its memory is stale until it is stored, with throwOnErrors %s',
+  async (throwOnErrors) => {
+    const store = autoDisconnect(createStore(master.options({ throwOnErrors })));
+    const tags = new CacheTags({ store });
+    const fill = (): Promise<unknown> =>
+      Promise.allSettled([store.set('page', 'old'), tags.setKeyTags('page', ['product'])]);
+    await master.denying(['set'], fill);
+    await tags.invalidateTag('product');
+    expect(await tags.getStaleKeys(['page', 'untagged'])).toEqual(['page']);
+    await until(() => (store.store as SwitchmasterStore).stats.journal === 0);
+    await fill();
+    expect(await tags.isKeyStale('page')).toBe(false);
+  },
+);

@@ -7,6 +7,9 @@ import type { BreakerInput } from './breaker.ts';
 /** How long operations wait for a planned failover before their timeouts apply: the longest pause of a switchover. */
 const maxFailoverWaitMs = 5000;
 
+/** How long writes wait after a planned failover has begun: that pause, and the resolver's wait for a replica. */
+const maxWriteWaitMs = maxFailoverWaitMs + 15_000;
+
 /** If no hold has followed the first event of a failover by then, writes are sent again. */
 const maxPrepareMs = 500;
 
@@ -20,7 +23,7 @@ export interface FailoverTarget {
 
 /** Applies the resolver's holds and moves to the store's connection. Returns a function that ends this. */
 export function followFailovers(resolver: Resolver, target: FailoverTarget): () => void {
-  const follower = new StoreFollower(target);
+  const follower = new StoreFollower(target, resolver.topology.master !== undefined);
   const unfollow = resolver.follow(follower);
   // A follower joins in a microtask. The resolver then repeats a hold for it, but not `prepare()`.
   queueMicrotask(() => {
@@ -44,8 +47,11 @@ export function followFailovers(resolver: Resolver, target: FailoverTarget): () 
 class StoreFollower implements Follower {
   readonly #target: FailoverTarget;
   #prepareTimer: NodeJS.Timeout | undefined;
+  #hasMaster: boolean;
+  #plannedAt = -Infinity;
 
-  constructor(target: FailoverTarget) {
+  constructor(target: FailoverTarget, hasMaster: boolean) {
+    this.#hasMaster = hasMaster;
     this.#target = target;
   }
 
@@ -62,13 +68,19 @@ class StoreFollower implements Follower {
     const { queue } = this.#target;
     const servesReads = reason === 'few-replicas';
     // After a crash or hang the breaker is already open, and operations keep failing fast.
-    if (servesReads || (reason !== 'minority' && this.#target.isAvailable()))
-      queue.suspendTimeouts(maxFailoverWaitMs);
+    const isPlanned = !servesReads && reason !== 'minority' && this.#target.isAvailable();
+    if (isPlanned) this.#plannedAt = clock.now();
+    if (servesReads || isPlanned) queue.suspendTimeouts(maxFailoverWaitMs);
     this.#target.dispatch(servesReads ? 'release' : 'hold');
     this.#holdWrites(servesReads);
+    queue.extendHeldWrites(this.#plannedAt + maxWriteWaitMs);
   }
 
   move(): void {
+    // The first master replaces no other, so the writes that wait for it are not outdated.
+    const isDiscovery = !this.#hasMaster && this.#target.isAvailable() && !this.#target.queue.areWritesHeld;
+    this.#hasMaster = true;
+    if (isDiscovery) return;
     this.#target.queue.masterChanged();
     this.#target.lossDetector.masterMayHaveChanged('resolver');
     this.#target.dispatch('move');

@@ -1,9 +1,10 @@
 import type { Resolver, SwitchmasterError } from '@switchmaster/core';
 import { remainingPublishDelayMs } from '@switchmaster/core/internal';
-import { clock } from '../clock.ts';
+import { clock, within } from '../clock.ts';
 import { closed, step, type Breaker, type BreakerInput, type BreakerSettings } from './breaker.ts';
 import type { Connection } from '../redis/client.ts';
 import type { Journal } from '../journal/journal.ts';
+import { isTagState } from '../layout/cacheable-tags.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { KeyPrefixes } from '../redis/key-prefix.ts';
 import { RequestQueue } from '../redis/request-queue.ts';
@@ -15,9 +16,14 @@ import { Failure } from './failure.ts';
 import { followFailovers } from './follow-failovers.ts';
 import { PendingOperations } from './pending-operations.ts';
 
+/** How long `close()` waits for pending invalidations. It outlasts a crash with `down-after-milliseconds 5000`. */
+const maxCloseWaitMs = 15_000;
+const closeRetryMs = 100;
+
 export interface ProtectedConnectionOptions {
   readonly source: Connection | Promise<Connection>;
-  readonly resolver: Resolver | undefined;
+  /** A client that owns its resolver creates another one if it connects again after it was closed. */
+  readonly resolver: () => Resolver | undefined;
   readonly journal: Journal;
   readonly layout: Layout;
   readonly prefixes: KeyPrefixes;
@@ -28,6 +34,9 @@ export interface ProtectedConnectionOptions {
   /** How long operations wait for the first connection, in addition to their timeouts. */
   readonly connectMs: number;
   readonly hasDiscoveryFailed: () => boolean;
+  /** Whether the resolver has an error that waiting does not fix. */
+  readonly hasFailedPermanently: () => boolean;
+  readonly throwsOnErrors: () => boolean;
 }
 
 export interface ProtectedConnectionListener {
@@ -40,6 +49,8 @@ export interface ProtectedConnectionListener {
   stillFailing(): void;
   /** An invalidation has failed, or a failover may have lost one. */
   pending(): void;
+  /** The connection is closing, and has stopped waiting for its invalidations. Returns the error that it has reported. */
+  abandoned(): SwitchmasterError;
   /** The last command has ended, so the client is no longer needed. */
   closed(): Promise<void>;
 }
@@ -57,7 +68,9 @@ export class ProtectedConnection {
   readonly #listener: ProtectedConnectionListener;
   readonly #replayer: Replayer;
   readonly #lossDetector: LossDetector;
-  readonly #unfollow: (() => void) | undefined;
+  #followed: { readonly resolver: Resolver; readonly unfollow: () => void } | undefined;
+  #closeDeadline: number | undefined;
+  #abandoned: SwitchmasterError | undefined;
   #breaker: Breaker = closed;
   #attempt = 0;
   #recovery: Promise<void> | undefined;
@@ -72,15 +85,20 @@ export class ProtectedConnection {
   constructor(options: ProtectedConnectionOptions, listener: ProtectedConnectionListener) {
     this.#options = options;
     this.#listener = listener;
-    const { source, resolver, readTimeoutMs, writeTimeoutMs, clearTimeoutMs } = options;
+    const { source, readTimeoutMs, writeTimeoutMs, clearTimeoutMs } = options;
     const { connectMs, hasDiscoveryFailed } = options;
     this.queue = new RequestQueue(source, Math.min(readTimeoutMs, writeTimeoutMs, clearTimeoutMs), {
-      ready: () => this.#dispatch('ready'),
+      ready: () => {
+        this.#dispatch('ready');
+        // A client that is already connected gets here before the queue exists.
+        queueMicrotask(() => this.#follow());
+      },
       lost: (cause) => {
         this.#lossDetector.masterMayHaveChanged(cause === 'moved' ? 'client' : 'disconnect');
         this.#dispatch('lost');
       },
       late: () => this.#dispatch('late'),
+      mayDelete: (key) => !options.throwsOnErrors() && !isTagState(key),
     });
     // Operations wait behind the application's messages on the same client, whose resolver the store may not know.
     this.queue.clock.stopWhile(() => remainingPublishDelayMs() > 0);
@@ -97,15 +115,7 @@ export class ProtectedConnection {
       timeoutMs: writeTimeoutMs,
       isWritable: () => this.#isWritable,
     });
-    this.#unfollow =
-      resolver &&
-      followFailovers(resolver, {
-        queue: this.queue,
-        lossDetector: this.#lossDetector,
-        isAvailable: () => this.isAvailable,
-        dispatch: (input) => this.#dispatch(input),
-        flush: () => void this.flush(),
-      });
+    this.#follow();
   }
 
   get state(): Breaker['state'] {
@@ -238,31 +248,73 @@ export class ProtectedConnection {
   }
 
   /**
-   * Waits for the operations that have started, and replays the journal a last time. If further ones arrive meanwhile,
-   * the connection closes after them, in the background.
+   * Waits for the operations that have started, and for pending invalidations. If further operations arrive meanwhile,
+   * the connection closes after them, in the background. Resolves with an error if invalidations remain.
    */
-  async close(): Promise<void> {
+  async close(): Promise<SwitchmasterError | undefined> {
     this.#phase = 'ending';
+    const deadline = (this.#closeDeadline ??= clock.now() + maxCloseWaitMs);
     const started = this.#pending;
     const later = (this.#pending = new PendingOperations());
     await started.untilIdle();
-    if (this.hasPendingInvalidations) await this.#replayNow();
+    if (this.hasPendingInvalidations && !(await this.#finishInvalidations(deadline)))
+      this.#abandoned ??= this.#listener.abandoned();
     if (later.wasUsed) {
       clock.setImmediate(() => void this.close());
-      return;
+      return this.#abandoned;
     }
     this.#phase = 'ended';
     this.#attempt++;
     clock.clearTimeout(this.#timer);
     clock.clearTimeout(this.#refusalTimer);
-    this.#unfollow?.();
+    this.#followed?.unfollow();
     this.#lossDetector.close();
     this.queue.close();
     await this.#listener.closed();
+    return this.#abandoned;
   }
 
   get #isWritable(): boolean {
     return this.isAvailable && !this.queue.areWritesHeld;
+  }
+
+  #follow(): void {
+    const resolver = this.#options.resolver();
+    const previous = this.#followed;
+    if (this.hasEnded || !resolver || resolver === previous?.resolver || resolver.topology.phase === 'closed')
+      return;
+    previous?.unfollow();
+    // The previous resolver may have closed during a hold.
+    this.#dispatch('release');
+    this.queue.holdWrites(false);
+    const unfollow = followFailovers(resolver, {
+      queue: this.queue,
+      lossDetector: this.#lossDetector,
+      isAvailable: () => this.isAvailable,
+      dispatch: (input) => this.#dispatch(input),
+      flush: () => void this.flush(),
+    });
+    this.#followed = { resolver, unfollow };
+  }
+
+  /** Resolves with `false` if invalidations remain. */
+  async #finishInvalidations(deadline: number): Promise<boolean> {
+    const { journal, hasFailedPermanently } = this.#options;
+    while (this.hasPendingInvalidations) {
+      // Closing a client is no sign of a failover, so only the invalidations that have failed count.
+      const isClosed =
+        this.queue.state.hasClientEnded || (!this.queue.state.usable && this.#isResolverClosed);
+      if (isClosed) return journal.size === 0;
+      await within(Math.max(closeRetryMs, deadline - clock.now()), this.#replayNow());
+      if (!this.hasPendingInvalidations) break;
+      if (clock.now() >= deadline || (!this.isAvailable && hasFailedPermanently())) return false;
+      await within(closeRetryMs);
+    }
+    return true;
+  }
+
+  get #isResolverClosed(): boolean {
+    return this.#options.resolver()?.topology.phase === 'closed';
   }
 
   /** Makes one attempt, without the breaker's retry delay. */
@@ -295,7 +347,7 @@ export class ProtectedConnection {
   #recordFailure(error: unknown, [command = '']: readonly string[]): void {
     this.report(error, command);
     if (isPermanentServerError(error) || (error instanceof NotSentError && this.queue.areWritesHeld)) return;
-    const { resolver } = this.#options;
+    const resolver = this.#followed?.resolver;
     const master = resolver?.topology.master;
     if (this.isAvailable && master) resolver.suspect(master, error);
     if (!isFromWorkingMaster(error)) this.#dispatch('failure');

@@ -1,7 +1,7 @@
-// Applications invalidate by listing keys and deleting them. So a listing is either complete, or reported as incomplete.
+// Applications invalidate by listing keys and deleting them. So a listing is either complete, or rejects.
 
 import { Failure } from '../breaker/failure.ts';
-import { restartIfInterrupted, scan, type ScanOptions } from '../redis/scan.ts';
+import { mayRestart, restartIfInterrupted, scan, type ScanOptions } from '../redis/scan.ts';
 import type { EntriesOptions } from './common.ts';
 import type { EntryReader } from './reader.ts';
 
@@ -9,6 +9,9 @@ interface Source {
   readonly entries: EntriesOptions;
   readonly reader: EntryReader;
 }
+
+/** An iterator that has yielded more entries cannot start over, because it no longer remembers which. */
+const maxRememberedKeys = 100_000;
 
 /** Lists the keys that match `prefix` followed by `glob`, without the prefix. */
 export async function listKeys({ entries }: Source, prefix: string, glob: string): Promise<string[]> {
@@ -23,13 +26,13 @@ export async function listKeys({ entries }: Source, prefix: string, glob: string
   try {
     await connection.track(() => restartIfInterrupted(collect));
   } catch (error) {
-    errors.reportIncompleteListing(new Failure('SCAN', error));
+    errors.rejectListing(new Failure('SCAN', error));
   }
   return [...keys];
 }
 
 /**
- * Yields the entries under `prefix`. An interrupted scan is not restarted, because the caller would process entries twice.
+ * Yields the entries under `prefix`. If the master changes, it scans again for those that it has not yielded.
  *
  * @param source Called for each step, because the store may disconnect while the caller processes an entry.
  */
@@ -37,20 +40,33 @@ export async function* listEntries(
   source: () => Source,
   prefix: string,
 ): AsyncGenerator<[string, string], void> {
-  let firstFailure: Failure | undefined;
-  const onFailure = (failure: Failure): void => void (firstFailure ??= failure);
-  try {
-    for await (const names of scan({ prefix }, () => scanOptionsOf(source().entries))) {
-      const values = await source().reader.readMany(names, onFailure);
-      for (const [at, name] of names.entries()) {
-        const value = values[at];
-        if (value !== undefined) yield [name.slice(prefix.length), value];
-      }
+  const yielded = new Set<string>();
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return yield* scanEntries(source, prefix, yielded);
+    } catch (error) {
+      if (!mayRestart(error, attempt) || yielded.size > maxRememberedKeys)
+        source().entries.errors.rejectListing(new Failure('SCAN', error));
     }
-  } catch (error) {
-    onFailure(new Failure('SCAN', error));
-  } finally {
-    if (firstFailure) source().entries.errors.reportIncompleteListing(firstFailure);
+  }
+}
+
+async function* scanEntries(
+  source: () => Source,
+  prefix: string,
+  yielded: Set<string>,
+): AsyncGenerator<[string, string], void> {
+  for await (const page of scan({ prefix }, () => scanOptionsOf(source().entries))) {
+    const names = page.filter((name) => !yielded.has(name));
+    const values = await source().reader.readMany(names, (failure) => {
+      throw failure.toError();
+    });
+    for (const [at, name] of names.entries()) {
+      const value = values[at];
+      if (value === undefined) continue;
+      if (yielded.size <= maxRememberedKeys) yielded.add(name);
+      yield [name.slice(prefix.length), value];
+    }
   }
 }
 

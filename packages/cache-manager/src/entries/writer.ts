@@ -3,10 +3,11 @@ import { clock } from '../clock.ts';
 import { Failure } from '../breaker/failure.ts';
 import { maxPendingPatterns } from '../journal/journal.ts';
 import type { StaleRange } from '../journal/stale-range.ts';
-import { isTagCounter, isTagState } from '../layout/cacheable-tags.ts';
+import { entryOfRecord, isTagCounter, isTagState, versionOf } from '../layout/cacheable-tags.ts';
+import { deletedInstead } from '../redis/request.ts';
 import { deleteRanges, maxKeysPerCommand } from '../redis/scan.ts';
+import { TagCounters } from '../redis/tag-counters.ts';
 import { inBatches, type EntriesOptions } from './common.ts';
-import { TagCounters } from './tag-counters.ts';
 
 /** A serialized value and its TTL in milliseconds, if any. */
 export interface Write {
@@ -29,7 +30,9 @@ export class EntryWriter {
 
   constructor(options: EntriesOptions) {
     this.#options = options;
-    this.#tagCounters = new TagCounters(options);
+    this.#tagCounters = new TagCounters((command) =>
+      options.connection.request(command, options.writeTimeoutMs),
+    );
   }
 
   /** Resolves with `true` if the value was stored. */
@@ -38,6 +41,7 @@ export class EntryWriter {
     memory?.written(write.name, write.value, performance.now(), Number(write.ttlMs ?? Infinity));
     const mark = journal.nextMark();
     const command = this.#toSet(write);
+    if (isTagCounter(write.name)) return connection.track(() => this.#raiseCounter(write, command, mark));
     const batch = [write];
     journal.beginWrites(batch, mark);
     const finish = (reply: unknown): boolean => {
@@ -46,13 +50,11 @@ export class EntryWriter {
       this.#options.errors.throwIfEnabled(reply);
       return isStored;
     };
-    if (isTagCounter(write.name))
-      return connection.track(() => this.#raiseCounter(write.name, command).then(finish));
     return connection.requestFor(command, writeTimeoutMs, finish);
   }
 
   async writeMany(writes: readonly Write[]): Promise<boolean[]> {
-    if (writes.some(({ name }) => isTagCounter(name)))
+    if (writes.some(({ name }) => isTagState(name)))
       return await Promise.all(writes.map((write) => this.write(write)));
     const { journal, memory, connection, errors, writeTimeoutMs } = this.#options;
     const now = performance.now();
@@ -124,11 +126,21 @@ export class EntryWriter {
     }
   }
 
-  async #raiseCounter(name: string, command: string[]): Promise<unknown> {
+  async #raiseCounter({ name, value }: Write, command: string[], mark: number): Promise<boolean> {
+    const { journal, connection, errors, memory } = this.#options;
     const reply = await this.#tagCounters.raise(command);
     // Redis may have stored a higher version.
-    if (!(reply instanceof Failure)) this.#options.memory?.deleted(name);
-    return reply;
+    memory?.deleted(name);
+    // A counter in a custom format cannot be raised, and writing it again could lower it.
+    const canRepeat = versionOf(value) !== undefined;
+    if (!(reply instanceof Failure)) {
+      if (canRepeat) journal.raised(name, mark);
+      return true;
+    }
+    if (!canRepeat || !journal.counters.failed(name, journal.nextMark())) errors.reportAbandonedTag();
+    void connection.flush();
+    errors.throwIfEnabled(reply);
+    return false;
   }
 
   #toSet({ name, value, ttlMs }: Write): string[] {
@@ -144,12 +156,19 @@ export class EntryWriter {
     const { journal, connection, errors, memory } = this.#options;
     if (!(reply instanceof Failure)) {
       journal.written(name, mark);
+      if (reply === deletedInstead) {
+        journal.unstored(name);
+        memory?.deleted(name);
+        return false;
+      }
       // A flush would come after the caller's next write. If this delete fails, the key stays in the journal.
       if (journal.needsDelete(name, mark)) this.#unlink([name], prefix).catch(() => {});
       return true;
     }
+    journal.unstored(name);
     // With `throwOnErrors`, the caller learns of the failure, and would take a deleted entry for one that never existed.
-    if (!isTagState(name) && !errors.throwsOnErrors) this.#invalidate(name, prefix, mark);
+    // Without the record of its tags, an entry would ignore them.
+    if (!errors.throwsOnErrors) this.#invalidate(entryOfRecord(name) ?? name, prefix, mark, 'write');
     void connection.flush();
     // Memory serves a value that Redis lacks only during an outage.
     if (connection.isAvailable || errors.throwsOnErrors) memory?.deleted(name);
@@ -167,25 +186,25 @@ export class EntryWriter {
 
   #recordUnlink(names: readonly string[], prefix: string, mark: number, reply: unknown): number {
     const { journal, connection, errors, memory } = this.#options;
+    // A record that is left over can only cause a miss. Deleting it later could leave a newer entry without its tags.
+    const toRepeat = names.filter((name) => entryOfRecord(name) === undefined);
     if (!(reply instanceof Failure)) {
       // A delete replaces the failures of earlier operations. A later one may follow a write that has stored the key again.
       const hasLaterOneFailed = this.#lastFailedMark > mark;
-      journal.deleted(names, clock.now(), hasLaterOneFailed ? mark : journal.mark);
+      journal.deleted(toRepeat, clock.now(), hasLaterOneFailed ? mark : journal.mark, mark);
       return Number(reply);
     }
-    for (const name of names) {
-      this.#invalidate(name, prefix, mark);
-      // A read may have returned the value while the delete was pending.
-      memory?.deleted(name);
-    }
+    for (const name of toRepeat) this.#invalidate(name, prefix, mark, 'delete');
+    // A read may have returned the value while the delete was pending.
+    for (const name of names) memory?.deleted(name);
     void connection.flush();
     errors.throwIfEnabled(reply);
     return 0;
   }
 
-  #invalidate(name: string, prefix: string, mark: number): void {
+  #invalidate(name: string, prefix: string, mark: number, type: 'delete' | 'write'): void {
     this.#lastFailedMark = Math.max(this.#lastFailedMark, mark);
-    this.#options.journal.invalidate(name, prefix, mark);
+    this.#options.journal.invalidate(name, prefix, mark, type);
   }
 }
 

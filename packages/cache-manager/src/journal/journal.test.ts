@@ -218,10 +218,27 @@ describe('Journal', () => {
     expect([journal.size, replay(copy), prefixes(copy)]).toEqual([3, ['n::a', 'n::b'], ['m::']]);
   });
 
-  it('invalidates no other key beyond maxKeys if it is exact', () => {
-    const journal = new Journal({ ...settings, isExact: true });
+  it('invalidates no other key beyond maxKeys if it keeps writes', () => {
+    const journal = new Journal({ ...settings, keepsWrites: () => true });
     for (const key of 'abcd') journal.invalidate(key, '', journal.mark);
-    expect([replay(journal), prefixes(journal)]).toEqual([['a', 'b', 'c', 'd'], []]);
+    expect([replay(journal), prefixes(journal)]).toEqual([['a', 'b', 'c'], []]);
+  });
+
+  it('keeps a write that overlaps the failure of an earlier delete, if it keeps writes', () => {
+    const journal = new Journal({ ...settings, keepsWrites: () => true });
+    const [deleteMark, writeMark] = [journal.nextMark(), journal.nextMark()];
+    journal.beginWrites([{ name: 'a' }], writeMark);
+    journal.invalidate('a', '', deleteMark);
+    expect(journal.take(1)).toEqual([]);
+    journal.written('a', writeMark);
+    expect(journal.size).toBe(0);
+  });
+
+  it('remembers at most maxKeys successful writes', () => {
+    const journal = new Journal(settings);
+    for (const key of 'abcdefgh') journal.written(key, journal.nextMark());
+    journal.requeueRecentDeletes(0, 0);
+    expect(replay(journal)).toEqual(['f', 'g', 'h']);
   });
 
   it('remembers at most maxKeys successful deletes', () => {

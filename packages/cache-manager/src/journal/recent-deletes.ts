@@ -1,7 +1,9 @@
-/** When a delete succeeded, and its position among all deletes of the store. */
+/** When a delete succeeded, and its position among all invalidations of the store. A write counts as one too. */
 export interface Delete {
   readonly at: number;
   readonly number: number;
+  /** The journal's mark at its start, if the application called it. */
+  readonly start?: number | undefined;
 }
 
 /**
@@ -26,6 +28,13 @@ export class RecentDeletes {
     // Delete first, so that the key moves to the end of the Map's insertion order.
     this.#current.delete(name);
     this.#current.set(name, entry);
+  }
+
+  /** Forgets the key, unless its delete started after `mark`. */
+  forget(name: string, mark: number): void {
+    if (((this.#current.get(name) ?? this.#previous.get(name))?.start ?? 0) > mark) return;
+    this.#current.delete(name);
+    this.#previous.delete(name);
   }
 
   /** Removes and returns those of the newest `max` keys that match. */

@@ -1,15 +1,20 @@
 import { SwitchmasterError } from '@switchmaster/core';
+import { Failure } from '../breaker/failure.ts';
 import { clock } from '../clock.ts';
 import type { Journal } from './journal.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
 import { isForbidden, isFromWorkingMaster } from '../redis/server-errors.ts';
 import { deleteRanges, maxKeysPerCommand, type ScanOptions } from '../redis/scan.ts';
+import { TagCounters } from '../redis/tag-counters.ts';
 
 /**
  * If the journal is empty, recovery deletes this dummy key, because only a successful write proves that the
  * node is a master.
  */
 const probeKey = 'switchmaster:probe';
+
+/** The script replaces the version with the one after the stored version. */
+const raisedCounter = '{"value":1}';
 
 export interface ReplayerOptions extends ScanOptions {
   readonly queue: RequestQueue;
@@ -20,14 +25,20 @@ export interface ReplayerOptions extends ScanOptions {
 /** `refused`: the master refuses writes for now. `failed`: it is unavailable. In both cases, the keys stay in the journal. */
 export type ReplayResult = 'done' | 'refused' | 'failed';
 
-/** Deletes the journal's keys from Redis. */
+/** Deletes the journal's keys from Redis, and raises its counters. */
 export class Replayer {
   readonly #options: ReplayerOptions;
+  readonly #tagCounters: TagCounters;
   #clearing: Promise<void> | undefined;
   #count = 0;
 
   constructor(options: ReplayerOptions) {
     this.#options = options;
+    this.#tagCounters = new TagCounters((command) =>
+      options.queue
+        .request(command, options.timeoutMs, true)
+        .catch((error: unknown) => new Failure('SET', error)),
+    );
   }
 
   /** The number of keys and ranges deleted so far. */
@@ -47,10 +58,12 @@ export class Replayer {
     const batches: string[][] = options.probe === true && all.length === 0 ? [[]] : [];
     for (let at = 0; at < all.length; at += maxKeysPerCommand)
       batches.push(all.slice(at, at + maxKeysPerCommand));
-    const results = await Promise.all(batches.map((keys) => this.#unlink(keys)));
-    const result = worstOf(results);
-    if (result === 'done') void this.clearRanges();
-    return result;
+    const [deleted, raised] = await Promise.all([
+      Promise.all(batches.map((keys) => this.#unlink(keys))),
+      Promise.all(journal.counters.pending().map((name) => this.#raise(name))),
+    ]);
+    if (worstOf(deleted) === 'done') void this.clearRanges();
+    return worstOf([...deleted, ...raised]);
   }
 
   /** Deletes the journal's ranges, or waits for the scan that is already running. */
@@ -77,6 +90,21 @@ export class Replayer {
       journal.settle(keys, 'failed', clock.now());
       return isFromWorkingMaster(error) ? 'refused' : 'failed';
     }
+  }
+
+  async #raise(name: string): Promise<ReplayResult> {
+    const { journal, layout } = this.#options;
+    const { mark } = journal;
+    const value = layout.values?.pack(raisedCounter) ?? raisedCounter;
+    const reply = await this.#tagCounters.raise(['SET', name, value]);
+    if (!(reply instanceof Failure)) {
+      journal.raised(name, mark);
+      this.#count++;
+    } else if (isForbidden(reply.cause)) {
+      journal.counters.discard(name);
+      this.#discard([name], reply.cause);
+    } else return isFromWorkingMaster(reply.cause) ? 'refused' : 'failed';
+    return 'done';
   }
 
   #discard(keys: readonly string[], cause: unknown): void {

@@ -13,6 +13,16 @@ export function isTagCounter(key: string): boolean {
   return isTagState(key) && /--cacheable--tags--:(?:(?!:key:).)*:tag:/s.test(key);
 }
 
+/** The key of the entry whose tags `key` records, or `undefined` if it is no such record. */
+export function entryOfRecord(key: string): string | undefined {
+  if (!isTagState(key) || isTagCounter(key)) return undefined;
+  const entry = key.replace(/--cacheable--tags--:.*?:key:/s, '');
+  return entry === key ? undefined : entry;
+}
+
+/** A record that makes its entry stale, because no counter has this version. */
+export const staleRecord: object = { tags: { '': -1 } };
+
 /** The version in a stored counter, which is a Keyv entry or plain JSON. Returns `undefined` for any other format. */
 export function versionOf(stored: string): number | undefined {
   const [, digits] = /^(?:\{"value":)?(\d+)(?:[,}]|$)/.exec(stored) ?? [];

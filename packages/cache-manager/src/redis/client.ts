@@ -32,6 +32,8 @@ interface Unref {
 export interface Connection {
   readonly client: CacheClient;
   readonly isReady: boolean;
+  /** Whether the client has been closed, or has stopped reconnecting. */
+  readonly hasEnded: boolean;
   send(args: readonly string[]): Promise<unknown>;
   /** Connects the client if it has not started connecting. */
   open(): void;
@@ -74,6 +76,9 @@ function ioredisConnection(client: IoredisClient): Connection {
     get isReady() {
       return client.status === 'ready';
     },
+    get hasEnded() {
+      return client.status === 'end';
+    },
     send: (args) => client.call(...(args as readonly [command: string, ...string[]])),
     open() {
       if (client.status === 'wait') client.connect().catch(() => {});
@@ -97,6 +102,9 @@ function nodeRedisConnection(client: NodeRedisClient): Connection {
     client,
     get isReady() {
       return client.isReady;
+    },
+    get hasEnded() {
+      return !client.isOpen;
     },
     send: (args) => client.sendCommand(args, withoutTimeout),
     open() {

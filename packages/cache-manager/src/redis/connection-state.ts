@@ -36,6 +36,11 @@ export class ConnectionState {
     return this.#phase === 'starting';
   }
 
+  /** Whether the client has ended, or could not be created. */
+  get hasClientEnded(): boolean {
+    return this.#connection?.hasEnded ?? !this.isStarting;
+  }
+
   get isClosed(): boolean {
     return this.#isClosed;
   }

@@ -8,6 +8,8 @@ const independentReads: ReadonlySet<string | undefined> = new Set(['GET', 'MGET'
  */
 export class HeldWrites {
   requests: Request[] = [];
+  /** Until this time, they do not time out. */
+  waitUntil = 0;
   readonly #keys = new Set<string>();
 
   /** Returns `false` if the request can be sent now. */

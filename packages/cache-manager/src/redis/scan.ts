@@ -46,14 +46,17 @@ export async function* scan(
   if (generations.size > 1) throw interruptedError();
 }
 
+export function mayRestart(error: unknown, attempt: number): boolean {
+  return isSwitchmasterError(error) && error.code === 'SCAN_INTERRUPTED' && attempt < maxScanAttempts;
+}
+
 /** Runs an operation again if its scan was interrupted. */
 export async function restartIfInterrupted(operation: () => Promise<void>): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await operation();
     } catch (error) {
-      const isInterrupted = isSwitchmasterError(error) && error.code === 'SCAN_INTERRUPTED';
-      if (!isInterrupted || attempt === maxScanAttempts) throw error;
+      if (!mayRestart(error, attempt)) throw error;
     }
   }
 }

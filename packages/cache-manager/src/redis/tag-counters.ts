@@ -3,9 +3,8 @@
 
 import { Failure } from '../breaker/failure.ts';
 import { versionOf } from '../layout/cacheable-tags.ts';
-import type { Command } from '../redis/request.ts';
-import { isForbidden } from '../redis/server-errors.ts';
-import { asString, type EntriesOptions } from './common.ts';
+import type { Command } from './request.ts';
+import { isForbidden } from './server-errors.ts';
 
 /** Takes the arguments of `SET`. If it is resent, the counter skips a version, which is harmless. */
 const raiseScript = `
@@ -16,20 +15,20 @@ end, 1)
 return redis.pcall('SET', KEYS[1], unpack(ARGV))`;
 
 export class TagCounters {
-  readonly #options: EntriesOptions;
+  readonly #request: (command: Command) => Promise<unknown>;
   #isEvalDenied = false;
 
-  constructor(options: EntriesOptions) {
-    this.#options = options;
+  /** @param request Resolves with the reply or a failure. */
+  constructor(request: (command: Command) => Promise<unknown>) {
+    this.#request = request;
   }
 
   /** Runs the `SET` of a counter with a version above the stored one. Resolves with the reply or a failure. */
   async raise(set: Command): Promise<unknown> {
-    const { connection, writeTimeoutMs } = this.#options;
     const version = versionOf(set[2] ?? '');
-    if (version === undefined) return await connection.request(set, writeTimeoutMs);
+    if (version === undefined) return await this.#request(set);
     if (!this.#isEvalDenied) {
-      const reply = await connection.request(['EVAL', raiseScript, '1', ...set.slice(1)], writeTimeoutMs);
+      const reply = await this.#request(['EVAL', raiseScript, '1', ...set.slice(1)]);
       if (!(reply instanceof Failure && isForbidden(reply.cause))) return reply;
       this.#isEvalDenied = true;
     }
@@ -38,11 +37,10 @@ export class TagCounters {
 
   /** Not atomic: another process can write between the two commands. */
   async #raiseWithoutScript([, name = '', value = '']: Command, version: number): Promise<unknown> {
-    const { connection, writeTimeoutMs } = this.#options;
-    const reply = await connection.request(['GET', name], writeTimeoutMs);
+    const reply = await this.#request(['GET', name]);
     if (reply instanceof Failure) return reply;
-    const stored = versionOf(asString(reply) ?? '') ?? -1;
+    const stored = versionOf(String(reply)) ?? -1;
     const raised = value.replace(/\d+/, String(Math.max(version, stored + 1)));
-    return await connection.request(['SET', name, raised], writeTimeoutMs);
+    return await this.#request(['SET', name, raised]);
   }
 }
