@@ -19,7 +19,6 @@ import {
 import { isAuthError } from '../wire/command.ts';
 import { Connection } from '../wire/connection.ts';
 import { describeEndpoint, hasReplied, type Endpoint } from '../wire/dial.ts';
-import { hasFallenBack } from '../wire/plain-text-fallback.ts';
 import { reachedServerErrors } from '../wire/reached.ts';
 import { ReplyError, type Reply } from '../wire/resp/reply.ts';
 import type { RetriedEndpoint } from '../wire/slow/slow-connections.ts';
@@ -130,7 +129,7 @@ function adviceFor({ code }: SwitchmasterError, endpoint: NodeEndpoint): string 
   if (replica)
     return `The configured node ${formatAddress(replica)} is a replica of this master. To read from that replica, set \`role: 'replica'\`. Writes need the primary endpoint, whose DNS record can lag behind a failover.`;
   if (code !== 'TIMED_OUT') return undefined;
-  return endpoint.tls && !hasFallenBack(endpoint)
+  return endpoint.tls
     ? 'It may be overloaded with TLS handshakes. Check its CPU usage before you raise `commandTimeoutMs`.'
     : 'If it is only slow, raise `commandTimeoutMs`.';
 }

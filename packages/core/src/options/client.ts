@@ -81,18 +81,26 @@ function assertMasterRole(role: ConnectRole, option: string): void {
  * Fills the option `node` of a deployment with a client's own connection options. Credentials, `tls` and `lookup`
  * that the deployment already has take precedence.
  *
+ * @throws SwitchmasterError `INVALID_OPTION` if the client asks for TLS, and `node.tls` is `false`.
+ *
  * @example
  * createResolver(withClientDefaults(deployment, { credentials: clientCredentials(() => client.options) }));
  */
 export function withClientDefaults(deployment: Deployment, client: ServerOptions | undefined): Deployment {
-  if (typeof deployment === 'string') return { url: deployment, node: client };
+  if (typeof deployment === 'string') return withClientDefaults({ url: deployment }, client);
   // Invalid values are passed through for `createResolver()` to report.
   if (!client || !isObject(deployment) || (deployment.node !== undefined && !isObject(deployment.node)))
     return deployment;
   const { node = {} } = deployment;
   const hasOwnCredentials = Boolean(node.username || node.password || node.credentials);
   const { username, password, credentials } = hasOwnCredentials ? node : client;
-  const transport = { tls: node.tls ?? client.tls, lookup: node.lookup ?? client.lookup };
+  if (client.tls && node.tls === false)
+    throw new SwitchmasterError(
+      'INVALID_OPTION',
+      "The client's options ask for TLS, but `node.tls` is false. Remove one of them.",
+    );
+  // A client's `tls: false` asks for nothing, whereas `node.tls: false` would turn off the TLS of a URL.
+  const transport = { tls: node.tls ?? (client.tls || undefined), lookup: node.lookup ?? client.lookup };
   const merged = { ...node, username, password, credentials, ...transport };
   const origin = credentialOrigins.get(node);
   if (origin) credentialOrigins.set(merged, origin);

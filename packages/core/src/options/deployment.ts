@@ -48,7 +48,7 @@ export function parseResolverOptions(
   const location: Location = set ? { kind: 'sentinel', addresses: [] } : locationOf(options);
   const node = parseServerOptions('node', location.url, options.node);
   const dialOptions = parseDialOptions(options);
-  const own = parseSet(options, location, dialOptions);
+  const own = parseSet(options, node.tls ? withoutExposedLogin(location, options) : location, dialOptions);
   const parsed = {
     ...dialOptions,
     name: parseName(options, location),
@@ -61,8 +61,7 @@ export function parseResolverOptions(
   };
   if (location.kind === 'sentinel') {
     const { tls, family } = set ? nodeDefaultsOf(set) : nodeDefaultsIn(location, own);
-    const plainText = { isExpected: options.node?.tls === false, usesTls: new Map<string, boolean>() };
-    const implied = tls && !node.tls ? { tls, plainText } : {};
+    const implied = tls && !node.tls && options.node?.tls !== false ? { tls, isTlsImplied: true } : {};
     return { ...parsed, node: { ...node, family, ...implied }, source: set ?? own };
   }
   const { settings } = parsed;
@@ -73,6 +72,12 @@ export function parseResolverOptions(
     // The guard needs sentinels.
     guard: undefined,
   };
+}
+
+/** The URL's password is that of the nodes too. If they use TLS, it must not reach a sentinel in plain text. */
+function withoutExposedLogin(location: Location, { sentinel }: AnyOptions): Location {
+  const { url } = location;
+  return !url || url.secure || sentinel?.tls ? location : { ...location, url: { ...url, credentials: {} } };
 }
 
 const forResolver = (keys: string): string => `use createResolver({ sentinels: set, ${keys} })`;
@@ -87,7 +92,7 @@ export function parseSetOptions(options: SentinelSetOptions): ParsedSetOptions {
       "sentinels, such as 'redis+sentinel://s1:26379' (pass a node URL to createResolver() instead)";
     throw invalid('sentinels', expected, 'a node URL');
   }
-  if (location.url) warnAboutUnusedParts(location.url);
+  if (location.url) checkUnusedParts(location.url);
   const parsed = parseSet(options, location, parseDialOptions(options));
   return { ...parsed, nodeDefaults: nodeDefaultsIn(location, parsed) };
 }
@@ -97,14 +102,16 @@ function nodeDefaultsIn({ url }: Location, { server }: ParsedSetOptions): NodeDe
 }
 
 /** A set serves several masters, each with its own name, database and users. */
-function warnAboutUnusedParts({ name, database, credentials }: DeploymentUrl): void {
-  const ignored = [name && `the master name '${name}'`, database && `the database ${database}`].filter(
-    Boolean,
-  );
-  if (ignored.length > 0) {
-    const fix = 'Pass the name to createResolver(), and the database to the client.';
-    warnIgnoredOnce(`createSentinelSet() ignores ${ignored.join(' and ')} in the URL. ${fix}`);
-  }
+function checkUnusedParts({ name, database, credentials }: DeploymentUrl): void {
+  if (database)
+    throw new SwitchmasterError(
+      'INVALID_OPTION',
+      `createSentinelSet() cannot apply the database ${database} in the URL. Remove it, and set \`db\` (ioredis) or \`database\` (node-redis) on the client. Data that was written without that option is in database 0.`,
+    );
+  if (name)
+    warnIgnoredOnce(
+      `createSentinelSet() ignores the master name '${name}' in the URL. Pass it to createResolver().`,
+    );
   if (credentials.password !== undefined) {
     const fix =
       "Set the nodes' credentials in `node` of each resolver, and the sentinels' in `sentinel` of the set.";

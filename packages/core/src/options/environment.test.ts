@@ -201,7 +201,7 @@ describe('optionsFromEnv()', () => {
     [
       { REDIS_URL: 'rediss+sentinel://s1/m', SWITCHMASTER_NODE_TLS: '0' },
       undefined,
-      { node: { plainText: { isExpected: true } } },
+      { node: { tls: undefined } },
     ],
     [
       { REDIS_URL: 's1,s2:5000', REDIS_MASTER_NAME: 'm', REDIS_DB: '2' },

@@ -67,8 +67,11 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
   );
   for (const message of ignoredVariables(env, settings, location)) warnIgnored(message);
   const node = serverOptions(env, settings.node, 'node');
-  // This accepts nodes without TLS behind a `rediss+sentinel:` URL.
-  const isNodePlain = settings.node.tls === false && location.kind === 'sentinel' && location.url?.secure;
+  // `REDIS_TLS=0` does not turn off the TLS of a URL, because it is for both kinds of server.
+  const isNodePlain =
+    settings.node.tls === false &&
+    location.url?.secure &&
+    variableIn(env, 'node.tls') !== variableIn(env, 'sentinel.tls');
   return {
     sentinels: locationOption(sentinels, location, database),
     name: location.url?.name ?? name,

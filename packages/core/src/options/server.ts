@@ -29,7 +29,10 @@ export interface ServerOptions {
    * is called for each new connection, so cache the result if the call is expensive.
    */
   readonly credentials?: CredentialsProvider | undefined;
-  /** `true`, or options for `tls.connect()`. `servername` defaults to the server's host name. Default: plain TCP. */
+  /**
+   * `true`, or options for `tls.connect()`. `servername` defaults to the server's host name. `false` in `node` allows nodes
+   * without TLS behind a `rediss+sentinel:` URL. Default: as the URL says, or plain TCP.
+   */
   readonly tls?: boolean | ConnectionOptions | undefined;
   /** Resolves host names for each connection, as in `net.connect()`. Default `dns.lookup`. */
   readonly lookup?: LookupFunction | undefined;

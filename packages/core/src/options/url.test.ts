@@ -114,15 +114,24 @@ it('`null` credentials count as unset', () => {
   });
 });
 
-it('a part that is not used is named in one warning', () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  for (const url of ['redis://h/14?db=15', 'redis://h/14?db=15', 'redis://h/13?db=13'])
-    parseResolverOptions(url);
-  parseResolverOptions('redis-sentinel://s1?sentinelMasterId=first#second');
-  parseSetOptions({ sentinels: 'redis+sentinel://s1/unused/2' });
+it.each([
+  ['redis://h/14?db=15', "`url`: expected one database in the URL, got '14' and '15'"],
+  ['redis-sentinel://s1?sentinelMasterId=a#b', "`url`: expected one master name in the URL, got 'a' and 'b'"],
+])('%s is refused, because one part cannot be applied', (url, message) => {
+  expect(() => parseResolverOptions(url)).toThrow(message);
+});
+
+it('a database may be repeated', () => {
+  expect(parseResolverOptions('redis://h/13?db=13').database).toBe(13);
+});
+
+it('a sentinel set refuses a database other than 0, and warns about a master name', () => {
+  expect(() => parseSetOptions({ sentinels: 'redis+sentinel://s1/m/2' })).toThrow(
+    /cannot apply the database 2 in the URL.*`db`/,
+  );
+  using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  parseSetOptions({ sentinels: 'redis+sentinel://s1/unused/0' });
   expect(warn.mock.calls.map(([message]) => message)).toEqual([
-    "`url`: the URL has more than one database. Only '14' is used.",
-    "`url`: the URL has more than one master name. Only 'first' is used.",
-    expect.stringContaining("createSentinelSet() ignores the master name 'unused' and the database 2"),
+    expect.stringContaining("createSentinelSet() ignores the master name 'unused'"),
   ]);
 });

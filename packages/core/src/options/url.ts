@@ -3,7 +3,6 @@ import { normalizeCredentials, type Credentials, type StaticCredentials } from '
 import { invalid, show } from '../validate.ts';
 import { splitUrls, urlParts } from './url-parts.ts';
 import { onlyValue, parseQuery, percentDecode, type UrlQuery } from './url-query.ts';
-import { warnIgnoredOnce } from './warnings.ts';
 
 export interface DeploymentUrl {
   readonly kind: ServerKind;
@@ -121,7 +120,7 @@ type Target = Pick<DeploymentUrl, 'name' | 'database'>;
 /** Accepts `/name`, `/name/2` and `/name?db=2`, and Lettuce's `/2#name` and `/2?sentinelMasterId=name`. */
 function parseSentinelTarget({ scheme, segments, query, fragment }: Parts, option: string): Target {
   const names = [...(query.sentinelMasterId ?? []), ...(fragment ? [percentDecode(fragment, option)] : [])];
-  const named = firstOf(names, 'master name', option);
+  const named = onlyOne(names, 'master name', option);
   const [first, ...rest] = segments;
   const expected = 'a URL that ends with /name, /name/2 or /name?db=2';
   // In Celery's `sentinel://s1/2`, the path is the database.
@@ -148,15 +147,14 @@ function parseDatabase(
   const numbers = [...segments, ...database, ...db];
   if (segments.length > 1 || !/^\d*$/.test(numbers[0] ?? ''))
     throw invalid(option, expected, 'a different path or query');
-  const number = firstOf(numbers, 'database', option);
+  const number = onlyOne(numbers, 'database', option);
   return number === undefined ? undefined : Number(number);
 }
 
-function firstOf(values: readonly string[], what: string, option: string): string | undefined {
-  const [first] = values;
-  if (values.some((one) => one !== first))
-    warnIgnoredOnce(`\`${option}\`: the URL has more than one ${what}. Only ${show(first)} is used.`);
-  return first;
+function onlyOne(values: readonly string[], what: string, option: string): string | undefined {
+  const different = [...new Set(values)];
+  if (different.length > 1) throw invalid(option, `one ${what} in the URL`, different.map(show).join(' and '));
+  return different[0];
 }
 
 function parseFamily(query: UrlQuery, option: string): DeploymentUrl['family'] {

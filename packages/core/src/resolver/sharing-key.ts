@@ -23,12 +23,12 @@ export function sourceKey({ server, ...options }: ParsedSetOptions | ParsedNodeS
   return serialize([{ ...options, addresses: options.addresses.map(addressKey) }, serverKey(server)]);
 }
 
-function serverKey({ credentials, tls, lookup, family, plainText }: ParsedServerOptions): unknown {
+function serverKey({ credentials, tls, lookup, family }: ParsedServerOptions): unknown {
   const credentialsKey =
     credentials instanceof DynamicCredentials
       ? credentials.sharingKey()
       : [credentials.username, credentials.password];
-  return [credentialsKey, lookup, family, tls, plainText?.isExpected];
+  return [credentialsKey, lookup, family, tls];
 }
 
 /**

@@ -15,7 +15,6 @@ import {
   reset,
   type Endpoint,
 } from './dial.ts';
-import { connectWithFallback } from './plain-text-fallback.ts';
 import { RespSocket } from './resp-socket.ts';
 import { commandName, type Command } from './command.ts';
 import { restriction } from './handshake-errors.ts';
@@ -49,14 +48,11 @@ export class Connection {
   /** Gets the current credentials and connects, without authenticating. `signal` closes the connection at any time. */
   static async open(endpoint: RetriedEndpoint, signal: AbortSignal): Promise<Connection> {
     const credentials = await currentCredentials(endpoint.credentials, endpoint.credentialsTimeoutMs, signal);
-    const connect = async (target: RetriedEndpoint): Promise<Connection> => {
-      const resp =
-        target.tls && target.slowConnections
-          ? await target.slowConnections.open({ endpoint: target, credentials, signal })
-          : new RespSocket(await dial(target, signal), target.replyLimits);
-      return new Connection(target, credentials, resp, signal);
-    };
-    return await connectWithFallback(endpoint, connect);
+    const resp =
+      endpoint.tls && endpoint.slowConnections
+        ? await endpoint.slowConnections.open({ endpoint, credentials, signal })
+        : new RespSocket(await dial(endpoint, signal), endpoint.replyLimits);
+    return new Connection(endpoint, credentials, resp, signal);
   }
 
   private constructor(

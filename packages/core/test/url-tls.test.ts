@@ -2,11 +2,10 @@ import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { eventually, selfSignedCertificate, type Address } from '@switchmaster/testing';
 import { afterEach, expect, it, vi } from 'vitest';
-import { nodeConnectionOptions } from '../src/adapter/index.ts';
+import { nodeConnectionOptions, withClientDefaults } from '../src/adapter/index.ts';
 import {
   createResolver,
   createSentinelSet,
-  createServers,
   formatAddress,
   sameAddress,
   type Resolver,
@@ -14,6 +13,7 @@ import {
 } from '../src/index.ts';
 import { parseResolverOptions } from '../src/options/deployment.ts';
 import { resolverFromParsed } from '../src/resolver/resolver.ts';
+import type { ParsedSetOptions } from '../src/sentinels/types.ts';
 import {
   assertNoLeaks,
   at,
@@ -85,7 +85,7 @@ async function usesTls({ resolver }: Setup): Promise<boolean> {
   return (await resolver.connect(within(20_000))).destroy() instanceof TLSSocket;
 }
 
-const failure = ({ resolver }: Setup, message: string): Promise<unknown> =>
+const failure = ({ resolver }: Pick<Setup, 'resolver'>, message: string | RegExp): Promise<unknown> =>
   eventually(() => expect(resolver.master(expiredSignal())).rejects.toThrow(message));
 
 it('a rediss+sentinel URL uses TLS for the nodes, with the CA of the sentinels', async () => {
@@ -104,23 +104,10 @@ it('the rediss+sentinel URL of a shared sentinel set uses TLS for the nodes', as
   expect(await usesTls(plain)).toBe(false);
 });
 
-it('a node without TLS works, with one warning unless `node.tls` is false', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  await using expected = await start('plain', { tls: false });
-  expect(await usesTls(expected)).toBe(false);
-  expect(warn).not.toHaveBeenCalled();
-  await using setup = await start('plain');
-  expect([await usesTls(setup), await usesTls(setup)]).toEqual([false, false]);
-  expect((await nodeConnectionOptions(setup.resolver)).tls).toBeUndefined();
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('does not use TLS'), expect.anything()]]);
-});
-
-it('a port that changes to TLS gets no password in plain text', async () => {
+it('`node.tls: false` allows a node without TLS', async () => {
   await using setup = await start('plain', { tls: false });
   expect(await usesTls(setup)).toBe(false);
-  Object.assign(setup, { mode: 'tls', wire: '' });
-  expect(await usesTls(setup)).toBe(true);
-  expect(setup.wire).not.toContain(password);
+  expect((await nodeConnectionOptions(setup.resolver)).tls).toBeUndefined();
 });
 
 it('a node that has used TLS is not used without it', async () => {
@@ -131,48 +118,48 @@ it('a node that has used TLS is not used without it', async () => {
   expect(setup.wire).not.toContain(password);
 });
 
-it.each<[string, string, ServerOptions?]>([
-  ['-ERR Bad TLS header', 'does not use TLS on this port'],
-  ['-ERR max number of clients reached', 'max number of clients'],
-  ['+PONG', 'does not use TLS on this port', { tls: true }],
-])('a port that replies %s gets no password (%s, %o)', async (reply, message, node) => {
-  await using setup = await start((socket) => socket.on('data', () => socket.write(`${reply}\r\n`)), node);
-  await failure(setup, message);
+it.each<[string, Setup['mode']]>([
+  ['ignores the handshake', 'plain'],
+  ['replies in plain text', (socket) => socket.on('data', () => socket.write('+PONG\r\n'))],
+])('a node that %s gets no password, and the error names `node.tls`', async (_, mode) => {
+  await using setup = await start(mode);
+  await failure(setup, 'set `node.tls` to false');
   expect(setup.wire).not.toContain(password);
 });
 
-it.each([undefined, false])(
-  'once any node has used TLS, no other falls back (`node.tls`: %o)',
-  async (tls) => {
-    vi.spyOn(process, 'emitWarning').mockReturnValue();
-    let wire = '';
-    const reply = (socket: Socket): void =>
-      void socket.on('data', (bytes) => {
-        wire += bytes.toString('latin1');
-        socket.write('+OK\r\n');
-      });
-    await using known = await startServer(reply, { host: '127.0.0.1' });
-    await using unknown = await startServer(reply, { host: '127.0.0.1' });
-    await using secure = await startServer(reply, { host: '127.0.0.1', tls: certificate });
-    const servers = createServers({
-      url: `rediss+sentinel://:${password}@${formatAddress(secure)}/mymaster`,
-      sentinel: { tls: { ca: certificate.ca } },
-      node: { tls },
-      connectTimeoutMs: 20_000,
-      commandTimeoutMs: 20_000,
-    });
-    for (const node of [known, secure]) (await servers.connect('node', node)).close();
-    wire = '';
-    for (const node of [known, unknown])
-      await expect(servers.connect('node', node)).rejects.toThrow('enable TLS on every node');
-    expect(wire).not.toContain(password);
-  },
-);
+it("a client's `tls: false` does not turn off the TLS of the URL", () => {
+  const deployment = withClientDefaults('rediss+sentinel://s1/mymaster', { tls: false });
+  expect(parseResolverOptions(deployment).node.tls).toEqual({});
+});
 
-it.each([undefined, false])(
-  'a silent candidate gets no time for handshakes if the nodes use plain text (`node.tls`: %o)',
-  async (tls) => {
-    vi.spyOn(process, 'emitWarning').mockReturnValue();
+it("a client's `tls` is refused beside `node.tls: false`", () => {
+  const deployment = { url: 'redis+sentinel://s1/mymaster', node: { tls: false } };
+  expect(() => withClientDefaults(deployment, { tls: true })).toThrow('`node.tls` is false');
+});
+
+it.each<[string, object, string | undefined]>([
+  ['', { node: { tls: true } }, undefined],
+  ['?sentinelPassword=other', { node: { tls: true } }, 'other'],
+  ['', { node: { tls: true }, sentinel: { password: 'other' } }, 'other'],
+  ['', { node: { tls: true }, sentinel: { tls: true } }, password],
+  ['', {}, password],
+])("with the URL's password, '%s' and %j, the sentinels get %s", (query, options, expected) => {
+  const url = `redis+sentinel://:${password}@s1/mymaster${query}`;
+  const { source, node } = parseResolverOptions({ url, ...options });
+  expect(node.credentials).toMatchObject({ password });
+  expect((source as ParsedSetOptions).server.credentials).toEqual(
+    expected ? expect.objectContaining({ password: expected }) : {},
+  );
+});
+
+it('a sentinel without TLS that needs the password of nodes with TLS names `sentinel.password`', async () => {
+  await using fakes = await startFakes({ sentinels: 1, replicas: 0, sentinel: { password } });
+  const url = `redis+sentinel://:${password}@${formatAddress(at(fakes.addresses, 0))}/mymaster`;
+  await using resolver = fastResolver({ sentinels: url, node: { tls: true } });
+  await failure({ resolver }, /NOAUTH.*`sentinel.password`/);
+});
+
+it('a silent candidate gets no time for handshakes if the nodes use plain text', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
     const leader = at(fakes.sentinels, 0);
     await using secure = await startServer((socket) => relay(socket, leader), {
@@ -184,7 +171,7 @@ it.each([undefined, false])(
       ...fastIntervals,
       url,
       sentinel: { tls: { ca: certificate.ca } },
-      node: { tls },
+      node: { tls: false },
     });
     const limits = { holdTimeoutMs: 100, stallTimeoutMs: 200, tlsStallTimeoutMs: 600_000 };
     await using resolver = resolverFromParsed({ ...options, settings: { ...options.settings, ...limits } });
@@ -194,5 +181,4 @@ it.each([undefined, false])(
     fakes.select(leader, fakes.replica);
     fakes.promote(leader, fakes.replica);
     await eventually(() => expect(calls).toEqual(['hold failover', expect.stringContaining('release')]));
-  },
-);
+});
