@@ -386,11 +386,50 @@ it('a URL keeps its TLS and credentials in every flag, variable and key', async 
     expect(options).toMatchObject({ name: 'm', sentinels: url, node: { tls: undefined } });
 });
 
-it("notes that a password variable replaces the URL's username", async () => {
-  const { context } = aContext({ env: { REDIS_URL: 'sentinel://app:a@s1/m', REDIS_PASSWORD: 'b' } });
-  using write = vi.spyOn(context.stderr, 'write');
-  await readConnectionOptions(addConnectionOptions(new Command()), context);
-  expect(write).toHaveBeenCalledWith(expect.stringMatching(/^REDIS_PASSWORD .* its username is ignored/));
+it.each<[string[], Record<string, string>, RegExp]>([
+  [[], { REDIS_URL: 'sentinel://app:a@s1/m', REDIS_PASSWORD: 'b' }, /^REDIS_PASSWORD .* --node-username/],
+  [['-n', 'm'], { REDIS_SENTINELS: 's1', REDIS_SSL: 'true' }, /^REDIS_SSL cannot be applied/],
+  [['-n', 'm'], { REDIS_SENTINELS: 's1', REDIS_URL: 'rediss://r1' }, /^REDIS_URL cannot be applied/],
+  [['-n', 'm', '-s', 'redis://s1?ssl=true'], {}, /unknown URL parameter 'ssl'/],
+])('%j with %j is refused, because it would not be applied', async (args, env, message) => {
+  await expect(read(args, env)).rejects.toThrow(message);
+});
+
+it.each<[string[], Record<string, string>]>([
+  [['--tls'], { REDIS_SENTINELS: 's1', REDIS_SSL: 'true', REDIS_DATABASE: '2' }],
+  [['-s', 's2'], { REDIS_SENTINELS: 's1', REDIS_SSL: 'true' }],
+])('%j with %j is accepted', async (args, env) => {
+  expect(await read(['-n', 'm', ...args], env)).toMatchObject({ name: 'm' });
+});
+
+it.each<[string[], Record<string, string>, string | undefined]>([
+  [['-a', 'secret', '--node-tls'], {}, undefined],
+  [['--node-servername', 'redis'], { REDISCLI_AUTH: 'secret' }, undefined],
+  [['-a', 'secret', '--tls'], {}, 'secret'],
+  [[], { REDISCLI_AUTH: 'secret' }, 'secret'],
+])('with %j and %j, the password of the sentinels is %s', async (args, env, password) => {
+  expect(await read(['-s', 's1', '-n', 'm', ...args], env)).toMatchObject({
+    node: { password: 'secret' },
+    sentinel: { password },
+  });
+});
+
+it('the hints name the flags for a password and for nodes without TLS', async () => {
+  const { context } = aContext({ env: {} });
+  const command = addConnectionOptions(new Command());
+  command.parse(['-s', 's1', '-n', 'm', '-a', 'secret', '--node-tls'], { from: 'user' });
+  await readConnectionOptions(command, context);
+  expect(context.translate('`sentinel.password`; `node.password`; set `node.tls` to false')).toBe(
+    '--sentinel-password-file or SWITCHMASTER_SENTINEL_PASSWORD; --pass; pass --no-node-tls',
+  );
+});
+
+it.each<[string[], Record<string, string>, false | undefined]>([
+  [['--no-node-tls'], {}, false],
+  [[], { SWITCHMASTER_NODE_TLS: '0' }, false],
+  [[], { REDIS_TLS: '0' }, undefined],
+])('beside a rediss+sentinel URL, %j and %j set `node.tls` to %s', async (args, env, tls) => {
+  expect((await read(args, { REDIS_URL: 'rediss+sentinel://s1/m', ...env })).node.tls).toBe(tls);
 });
 
 describe('a sentinel.conf', () => {

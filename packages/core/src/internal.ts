@@ -17,6 +17,7 @@ export {
   likelyLibrary,
   type ClientLibrary,
 } from './options/client-hints.ts';
+export { checkVariables } from './options/check-variables.ts';
 export { defaultCommandTimeoutMs } from './options/deployment.ts';
 export { settingsFromEnv } from './options/environment.ts';
 export {
@@ -27,7 +28,6 @@ export {
   type FailoverOptions,
 } from './options/failover.ts';
 export { clientOptionNames, replacementFor } from './options/hints.ts';
-export { ignoredUrls } from './options/ignored-variables.ts';
 export { checkDeploymentKeys, checkFirstArgument, resolverNames } from './options/names.ts';
 export { splitUrls, urlParts, type UrlParts } from './options/url-parts.ts';
 export { formatDeploymentUrl, parseDeploymentUrl } from './options/url.ts';

@@ -68,6 +68,8 @@ async function start(mode: Setup['mode'], node?: ServerOptions, sharing?: 'set')
   const resolver = (set ? createResolver : fastResolver)({
     ...(set ? { name: 'mymaster', sentinels: set } : options),
     node,
+    // A node without TLS never answers a handshake.
+    ...(mode === 'plain' && node === undefined && { connectTimeoutMs: 300 }),
     mapAddress: (address) => (sameAddress(address, fakes.master) ? port : address),
   });
   const setup: Setup = {

@@ -1,10 +1,11 @@
 import { createServers, formatAddress, isSwitchmasterError, type ServerOptions } from '@switchmaster/core';
-import { ignoredUrls, parseSetting } from '@switchmaster/core/internal';
+import { parseSetting } from '@switchmaster/core/internal';
 import type { Command } from 'commander';
-import { settingsFromRedisVariables, settingsFromEnvironment, variableOf } from './environment.ts';
+import { checkEnvironment, ownVariables, type Environment, settingsFromRedisVariables, settingsFromEnvironment, variableOf } from './environment.ts';
 import { fileName, settingsFromFile } from './file.ts';
 import { addConnectionFlags, defaultTimeoutMs, flagOf, settingsFromFlags } from './flags.ts';
-import { Origins, type SettingPath } from './origin.ts';
+import { Origins, type SettingPath, type Source } from './origin.ts';
+import { sharedPassword } from './shared-password.ts';
 import { dropOverridden, dropForeignEnv } from './precedence.ts';
 import { discoverMasterNames, pointsToSentinel } from './names.ts';
 import type { ConnectionOptions, UnnamedConnectionOptions } from '../servers/connection-options.ts';
@@ -14,7 +15,6 @@ import { recordTlsFiles } from './tls-files.ts';
 import {
   asSentinelUrl,
   asSingleUrl,
-  hasLogin,
   isPlainUrl,
   masterNameInUrl,
   sentinelUrlIn,
@@ -60,7 +60,7 @@ export async function readAllConnectionOptions(
 }
 
 async function optionsFrom(
-  { settings, origins }: ResolvedSettings,
+  { settings, origins, env }: ResolvedSettings,
   passwords: PasswordReader,
   context: Context,
   timedOut: TimedOutServers,
@@ -77,6 +77,7 @@ async function optionsFrom(
   };
   context.hasSharedPassword = settings.auth !== undefined;
   try {
+    for (const line of checkEnvironment(env, settings, unnamed.sentinels)) context.stderr.write(`${line}\n`);
     const given = settings.url ?? singlePlainUrl(settings.sentinels);
     const url = given === undefined ? undefined : await effectiveUrl(given, unnamed, context);
     const options = { ...unnamed, sentinels: url ?? unnamed.sentinels };
@@ -123,6 +124,8 @@ function hasSentinels(options: UnnamedConnectionOptions): boolean {
 interface ResolvedSettings {
   readonly settings: Settings;
   readonly origins: Origins;
+  /** The variables that apply to these servers. */
+  readonly env: Environment;
 }
 
 async function readSettings(command: Command, context: Context): Promise<ResolvedSettings[]> {
@@ -140,17 +143,15 @@ async function readSettings(command: Command, context: Context): Promise<Resolve
       { settings: flags, nameOf: (path: SettingPath) => flagOf(path, command) },
     ];
     const redisVariables = { ...variables, settings: settingsFromRedisVariables(context.env) };
-    const sources = [
-      dropForeignEnv(mergeSettings(explicit.map(({ settings }) => settings)), redisVariables),
-      ...explicit,
-    ];
+    const redis = dropForeignEnv(mergeSettings(explicit.map(({ settings }) => settings)), redisVariables);
+    const sources = withSharedPassword([redis, ...explicit], context.env);
     const origins = new Origins(sources);
-    if (origins.of('sentinels') === variableOf('sentinels', context.env))
-      ignoredUrls(context.env).forEach(note);
-    const auth = context.env['REDISCLI_AUTH'];
-    const merged = { ...(auth && { auth }), ...mergeSettings(sources.map(({ settings }) => settings)) };
-    droppedUsername(merged, origins).forEach(note);
-    return { settings: merged, origins };
+    const settings = mergeSettings(sources.map((source) => source.settings));
+    assertUsernameKept(settings, origins);
+    // Variables that name no address in use may be meant for another program.
+    const usesOwnVariables = hasAddress(environment) && !hasAddress(flags);
+    const env = hasAddress(redis.settings) ? context.env : ownVariables(usesOwnVariables ? context.env : {});
+    return { settings, origins, env };
   });
   const ofAllMasters = Origins.merge(resolved.map(({ origins }) => origins));
   context.translate = (message) => explainAuthCode(ofAllMasters.translate(message));
@@ -162,12 +163,23 @@ async function readSettings(command: Command, context: Context): Promise<Resolve
   return resolved;
 }
 
+function withSharedPassword(sources: readonly Source[], env: Environment): Source[] {
+  const { auth = env['REDISCLI_AUTH'] || undefined, ...others } = mergeSettings(sources.map((one) => one.settings));
+  if (auth === undefined) return [...sources];
+  const name = new Origins(sources).of('auth') ?? 'REDISCLI_AUTH';
+  return [{ settings: { auth, ...sharedPassword({ ...others, auth }) }, nameOf: () => name }, ...sources];
+}
+
 /** A separate password replaces the username of the URL too. */
-function droppedUsername({ url, sentinels, node }: Settings, origins: Origins): string[] {
+function assertUsernameKept({ url, sentinels, node }: Settings, origins: Origins): void {
   const password = origins.of(node?.passwordFile ? 'node.passwordFile' : 'node.password');
   const username = usernameIn(urlIn(url ?? sentinels)) ?? 'default';
-  if (password === undefined || username === 'default' || node?.username !== undefined) return [];
-  return [`${password} replaces the URL's credentials, so its username is ignored. Pass --node-username too`];
+  if (password === undefined || username === 'default' || node?.username !== undefined) return;
+  throw new UsageError(`${password} would replace the URL's username too. Pass --node-username as well`);
+}
+
+function hasAddress({ url, sentinels }: Settings): boolean {
+  return (url ?? sentinels) !== undefined;
 }
 
 function locationOf({ url, sentinels }: Settings): NonNullable<Settings['sentinels']> {
@@ -182,13 +194,11 @@ function locationOf({ url, sentinels }: Settings): NonNullable<Settings['sentine
 
 async function serverOptions(
   kind: Kind,
-  { url, sentinels, auth, keyPassphrase, [kind]: settings = {} }: Settings,
+  { url, sentinels, keyPassphrase, [kind]: settings = {} }: Settings,
   passwords: PasswordReader,
   origins: Origins,
 ): Promise<ServerOptions> {
-  const { username, passwordFile } = settings;
-  // A password in the URL overrides `auth`.
-  const password = settings.password ?? (hasLogin(url) ? undefined : auth);
+  const { username, password, passwordFile } = settings;
   const originOf = (path: SettingPath): string => origins.of(path) ?? path;
   const tls = asUsage(() => parseSetting.tls(settings, (key) => originOf(`${kind}.${key}`)));
   if (tls && keyPassphrase !== undefined) tls.passphrase = keyPassphrase;
@@ -199,8 +209,12 @@ async function serverOptions(
       passwordFile === undefined
         ? password
         : await passwords.read(passwordFile, originOf(`${kind}.passwordFile`)),
-    // `false` would turn off the warning about nodes without TLS behind a `rediss+sentinel:` URL.
-    tls: tls || (urlIn(url ?? sentinels) === undefined ? false : settings.tls),
+    // `false` turns off the TLS of a `rediss+sentinel:` URL for the nodes. `REDIS_TLS=0` is not enough for that.
+    tls:
+      tls ||
+      (urlIn(url ?? sentinels) !== undefined && (settings.tls === undefined || originOf(`${kind}.tls`) === 'REDIS_TLS')
+        ? undefined
+        : false),
   };
 }
 

@@ -1,9 +1,10 @@
-import { settingsFromEnv, envVarNamesFor } from '@switchmaster/core/internal';
+import { checkVariables, envVarNamesFor, parseLocation, settingsFromEnv } from '@switchmaster/core/internal';
 import { asUsage } from '../terminal/errors.ts';
 import type { SettingPath } from './origin.ts';
 import type { Settings } from './settings.ts';
+import { asSentinelUrl, urlIn } from './url.ts';
 
-type Environment = Readonly<Record<string, string | undefined>>;
+export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Reads the `SWITCHMASTER_*` variables, which are named after the flags: `SWITCHMASTER_NODE_CA` for `--node-ca`. */
 export function settingsFromEnvironment(env: Environment): Settings & { readonly config?: string } {
@@ -22,6 +23,18 @@ export function settingsFromRedisVariables(env: Environment): Settings {
     : { sentinel: {}, node: {} };
 }
 
+/** Refuses the variables that ask for TLS or credentials that `settings` lack, and returns the warnings about others. */
+export function checkEnvironment(env: Environment, settings: Settings, address: unknown): string[] {
+  const { name, node = {}, sentinel = {} } = settings;
+  const url = urlIn(address);
+  const location = parseLocation(url === undefined ? address : asSentinelUrl(url), 'sentinels', 'sentinel');
+  return checkVariables(env, { node, sentinel, ...(url && { url }), ...(name && { name }) }, location, 'any');
+}
+
+export function ownVariables(env: Environment): Environment {
+  return only(env, /^SWITCHMASTER_/);
+}
+
 /** The name of the environment variable that holds a setting. If none is set, returns the name to recommend. */
 export function variableOf(path: SettingPath, env: Environment = {}): string {
   if (path === 'auth') return 'REDISCLI_AUTH';
@@ -29,8 +42,11 @@ export function variableOf(path: SettingPath, env: Environment = {}): string {
   return names.find((name) => env[name]?.trim()) ?? names[0] ?? path;
 }
 
+function only(env: Environment, prefix: RegExp): Environment {
+  return Object.fromEntries(Object.entries(env).filter(([name]) => prefix.test(name)));
+}
+
 function read(env: Environment, prefix: RegExp): Settings {
-  const variables = Object.fromEntries(Object.entries(env).filter(([name]) => prefix.test(name)));
-  const { database: _, ...settings } = asUsage(() => settingsFromEnv(variables));
+  const { database: _, ...settings } = asUsage(() => settingsFromEnv(only(env, prefix)));
   return settings;
 }

@@ -43,6 +43,7 @@ export class Origins {
   translate(message: string): string {
     return message
       .replace(/, got undefined(, as from .*)?$/, '')
+      .replace('set `node.tls` to false', 'pass --no-node-tls')
       .replace(/`([^`]+)`/g, (quoted, option: string) => {
         const names = pathsOf(option).flatMap((path) => this.of(path) ?? []);
         return names.length > 0 ? names.join(', ') : (suggestFlag(option) ?? quoted);
@@ -63,7 +64,7 @@ function pathsOf(option: string): readonly SettingPath[] {
   if (name === 'sentinels') return ['sentinels', 'url'];
   if (name !== 'sentinel' && name !== 'node') return [];
   if (key === 'username') return [`${name}.username`];
-  if (key === 'password') return [`${name}.password`, `${name}.passwordFile`, 'auth'];
+  if (key === 'password') return [`${name}.password`, `${name}.passwordFile`];
   return key === 'tls' ? [`${name}.tls`, `${name}.ca`, `${name}.cert`, `${name}.key`] : [];
 }
 

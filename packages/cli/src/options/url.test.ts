@@ -1,15 +1,13 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { asSentinelUrl } from './url.ts';
 
 it.each([
   ['redis://s1:26379', 'redis+sentinel://s1:26379'],
-  ['rediss://user:p/w@s1:26379/0?x=1', 'rediss+sentinel://user:p/w@s1:26379'],
+  ['rediss://user:p/w@s1:26379/0?x=1', 'rediss+sentinel://user:p/w@s1:26379?x=1'],
   ['redis+sentinel://s1/m', 'redis+sentinel://s1/m'],
   ['redis://:a@s1/0,redis://:a@s2', 'redis+sentinel://:a@s1,redis+sentinel://:a@s2'],
   ['redis://s1?db=1&family=6&sentinelPassword=p@ss', 'redis+sentinel://s1?family=6&sentinelPassword=p@ss'],
   ['s1:26379', 's1:26379'],
 ])('%s becomes %s', (url, expected) => {
-  using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
   expect(asSentinelUrl(url)).toBe(expected);
-  expect(String(warn.mock.lastCall?.[0]).includes("parameter 'x'")).toBe(url.includes('x=1'));
 });

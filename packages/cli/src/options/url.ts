@@ -4,7 +4,6 @@ import {
   parseDeploymentUrl,
   splitUrls,
   urlParts,
-  warnIgnored,
   type UrlParts,
 } from '@switchmaster/core/internal';
 
@@ -79,12 +78,8 @@ function partsOf(text: string): UrlParts[] {
   return splitUrls(text).map(urlParts);
 }
 
+/** Keeps unknown parameters, so that core refuses them: one may ask for TLS. */
 function formatServers({ scheme, login, hosts, query }: UrlParts): string {
   const pairs = query.split('&').filter((pair) => !/^((db|database|sentinel_?master_?id)=|$)/i.test(pair));
-  const kept = pairs.filter((pair) => /^(family|sentinel_?(username|password))=/i.test(pair));
-  for (const pair of pairs.filter((one) => !kept.includes(one))) {
-    const name = /^[\w.-]+(?==)/.exec(pair)?.[0] ?? '…';
-    warnIgnored(`the URL parameter '${name}' is unknown, and ignored`);
-  }
-  return `${scheme}://${login === undefined ? '' : `${login}@`}${hosts}${kept.length > 0 ? '?' : ''}${kept.join('&')}`;
+  return `${scheme}://${login === undefined ? '' : `${login}@`}${hosts}${pairs.length > 0 ? '?' : ''}${pairs.join('&')}`;
 }

@@ -5,7 +5,8 @@ import { parseAddressString, parseLocation, type Location } from './addresses.ts
 import type { ResolverOptions } from './types.ts';
 import { credentialOrigins, parseServerOptions, type ServerOptions } from './server.ts';
 import * as setting from './settings.ts';
-import { ignoredVariables, ignoredWithoutAddress } from './ignored-variables.ts';
+import { allowsPlainNodes } from './applied-settings.ts';
+import { checkVariables, foreignSentinelVariables } from './check-variables.ts';
 import { expandJsonAddresses } from './json-addresses.ts';
 import { splitUrls } from './url-parts.ts';
 import { formatDeploymentUrl, isUrl, parseSentinelUrl, splitAddresses } from './url.ts';
@@ -43,9 +44,10 @@ export function settingsFromEnv(env: Environment = process.env): DeploymentEnvir
 /**
  * Builds resolver options from common environment variables, such as `REDIS_SENTINELS`, `REDIS_SENTINEL_MASTER_NAME`,
  * `REDIS_PASSWORD`, `REDIS_SENTINEL_PASSWORD` and `REDIS_URL`. If no variable lists sentinels, the options are for the
- * standalone node in `REDIS_URL` or `REDIS_HOST`. A variable that conflicts with another is named in a process warning.
+ * standalone node in `REDIS_URL` or `REDIS_HOST`.
  *
- * @throws SwitchmasterError `INVALID_OPTION` if a variable is invalid, or if none contains an address.
+ * @throws SwitchmasterError `INVALID_OPTION` if a variable is invalid, if none contains an address, or if one asks for
+ * TLS, credentials or a database that would not be applied. Any other that is ignored causes a process warning.
  *
  * @example
  * const resolver = createResolver(optionsFromEnv());
@@ -54,24 +56,16 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
   const settings = settingsFromEnv(env);
   const { name, url, database, mapAddress, timeoutMs } = settings;
   const sentinels = url ?? listedSentinels(env, settings);
-  if (sentinels === undefined) {
-    const hint = 'Set REDIS_SENTINELS (such as s1:26379,s2:26379), REDIS_URL or REDIS_HOST.';
-    const message = ['No Redis address was found in the environment.', hint, ...ignoredWithoutAddress(env)];
-    throw new SwitchmasterError('INVALID_OPTION', message.join(' '));
-  }
+  if (sentinels === undefined) throw noAddressError(env);
   const variable = url === undefined ? variableIn(env, 'sentinels') : urlVariableIn(env);
   const location = parseLocation(
     sentinels,
     variable ?? 'REDIS_HOST',
     url !== undefined && isUrl(url) ? 'node' : 'sentinel',
   );
-  for (const message of ignoredVariables(env, settings, location)) warnIgnored(message);
+  for (const message of checkVariables(env, settings, location)) warnIgnored(message);
   const node = serverOptions(env, settings.node, 'node');
-  // `REDIS_TLS=0` does not turn off the TLS of a URL, because it is for both kinds of server.
-  const isNodePlain =
-    settings.node.tls === false &&
-    location.url?.secure &&
-    variableIn(env, 'node.tls') !== variableIn(env, 'sentinel.tls');
+  const isNodePlain = location.url?.secure && allowsPlainNodes(env, settings);
   return {
     sentinels: locationOption(sentinels, location, database),
     name: location.url?.name ?? name,
@@ -80,6 +74,13 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
     ...(mapAddress && { mapAddress: setting.addressMap(mapAddress, () => 'SWITCHMASTER_MAP_ADDRESS') }),
     ...(timeoutMs !== undefined && { connectTimeoutMs: timeoutMs, commandTimeoutMs: timeoutMs }),
   };
+}
+
+function noAddressError(env: Environment): SwitchmasterError {
+  const foreign = foreignSentinelVariables(env).join(', ');
+  const hint = 'Set REDIS_SENTINELS (such as s1:26379,s2:26379), REDIS_URL or REDIS_HOST.';
+  const unread = foreign && ` switchmaster does not read ${foreign}.`;
+  return new SwitchmasterError('INVALID_OPTION', `No Redis address was found in the environment. ${hint}${unread}`);
 }
 
 /**
@@ -159,7 +160,6 @@ function serverOptions(
   } catch (error) {
     throw renameOptionsInError(error as Error, { [`${kind}.tls`]: tlsFiles.join('`, `') });
   }
-  // A username without a password is ignored: the password variable was probably set to an empty string.
   if (password === undefined) return tls ? { tls } : undefined;
   const options = { username, password, ...(tls && { tls }) };
   credentialOrigins.set(
