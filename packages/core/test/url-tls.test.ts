@@ -8,6 +8,7 @@ import {
   createSentinelSet,
   formatAddress,
   sameAddress,
+  type Credentials,
   type Resolver,
   type ServerOptions,
 } from '../src/index.ts';
@@ -87,7 +88,7 @@ async function usesTls({ resolver }: Setup): Promise<boolean> {
   return (await resolver.connect(within(20_000))).destroy() instanceof TLSSocket;
 }
 
-const failure = ({ resolver }: Pick<Setup, 'resolver'>, message: string | RegExp): Promise<unknown> =>
+const failure = ({ resolver }: Setup, message: string): Promise<unknown> =>
   eventually(() => expect(resolver.master(expiredSignal())).rejects.toThrow(message));
 
 it('a rediss+sentinel URL uses TLS for the nodes, with the CA of the sentinels', async () => {
@@ -149,38 +150,38 @@ it.each<[string, object, string | undefined]>([
   const url = `redis+sentinel://:${password}@s1/mymaster${query}`;
   const { source, node } = parseResolverOptions({ url, ...options });
   expect(node.credentials).toMatchObject({ password });
-  expect((source as ParsedSetOptions).server.credentials).toEqual(
-    expected ? expect.objectContaining({ password: expected }) : {},
-  );
+  expect(((source as ParsedSetOptions).server.credentials as Credentials).password).toBe(expected);
 });
 
 it('a sentinel without TLS that needs the password of nodes with TLS names `sentinel.password`', async () => {
   await using fakes = await startFakes({ sentinels: 1, replicas: 0, sentinel: { password } });
   const url = `redis+sentinel://:${password}@${formatAddress(at(fakes.addresses, 0))}/mymaster`;
   await using resolver = fastResolver({ sentinels: url, node: { tls: true } });
-  await failure({ resolver }, /NOAUTH.*`sentinel.password`/);
+  await eventually(() =>
+    expect(resolver.master(expiredSignal())).rejects.toThrow(/NOAUTH.*`sentinel.password`/),
+  );
 });
 
 it('a silent candidate gets no time for handshakes if the nodes use plain text', async () => {
-    await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
-    const leader = at(fakes.sentinels, 0);
-    await using secure = await startServer((socket) => relay(socket, leader), {
-      host: '127.0.0.1',
-      tls: certificate,
-    });
-    const url = `rediss+sentinel://${formatAddress(secure)}/mymaster`;
-    const options = parseResolverOptions({
-      ...fastIntervals,
-      url,
-      sentinel: { tls: { ca: certificate.ca } },
-      node: { tls: false },
-    });
-    const limits = { holdTimeoutMs: 100, stallTimeoutMs: 200, tlsStallTimeoutMs: 600_000 };
-    await using resolver = resolverFromParsed({ ...options, settings: { ...options.settings, ...limits } });
-    const { calls } = new Recorder(resolver);
-    await resolver.master(within(20_000));
-    fakes.replica.hang();
-    fakes.select(leader, fakes.replica);
-    fakes.promote(leader, fakes.replica);
-    await eventually(() => expect(calls).toEqual(['hold failover', expect.stringContaining('release')]));
+  await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
+  const leader = at(fakes.sentinels, 0);
+  await using secure = await startServer((socket) => relay(socket, leader), {
+    host: '127.0.0.1',
+    tls: certificate,
+  });
+  const url = `rediss+sentinel://${formatAddress(secure)}/mymaster`;
+  const options = parseResolverOptions({
+    ...fastIntervals,
+    url,
+    sentinel: { tls: { ca: certificate.ca } },
+    node: { tls: false },
+  });
+  const limits = { holdTimeoutMs: 100, stallTimeoutMs: 200, tlsStallTimeoutMs: 600_000 };
+  await using resolver = resolverFromParsed({ ...options, settings: { ...options.settings, ...limits } });
+  const { calls } = new Recorder(resolver);
+  await resolver.master(within(20_000));
+  fakes.replica.hang();
+  fakes.select(leader, fakes.replica);
+  fakes.promote(leader, fakes.replica);
+  await eventually(() => expect(calls).toEqual(['hold failover', expect.stringContaining('release')]));
 });

@@ -1,7 +1,14 @@
 import { createServers, formatAddress, isSwitchmasterError, type ServerOptions } from '@switchmaster/core';
 import { parseSetting } from '@switchmaster/core/internal';
 import type { Command } from 'commander';
-import { checkEnvironment, ownVariables, type Environment, settingsFromRedisVariables, settingsFromEnvironment, variableOf } from './environment.ts';
+import {
+  checkEnvironment,
+  ownVariables,
+  type Environment,
+  settingsFromRedisVariables,
+  settingsFromEnvironment,
+  variableOf,
+} from './environment.ts';
 import { fileName, settingsFromFile } from './file.ts';
 import { addConnectionFlags, defaultTimeoutMs, flagOf, settingsFromFlags } from './flags.ts';
 import { Origins, type SettingPath, type Source } from './origin.ts';
@@ -164,7 +171,9 @@ async function readSettings(command: Command, context: Context): Promise<Resolve
 }
 
 function withSharedPassword(sources: readonly Source[], env: Environment): Source[] {
-  const { auth = env['REDISCLI_AUTH'] || undefined, ...others } = mergeSettings(sources.map((one) => one.settings));
+  const { auth = env['REDISCLI_AUTH'] || undefined, ...others } = mergeSettings(
+    sources.map((one) => one.settings),
+  );
   if (auth === undefined) return [...sources];
   const name = new Origins(sources).of('auth') ?? 'REDISCLI_AUTH';
   return [{ settings: { auth, ...sharedPassword({ ...others, auth }) }, nameOf: () => name }, ...sources];
@@ -212,7 +221,8 @@ async function serverOptions(
     // `false` turns off the TLS of a `rediss+sentinel:` URL for the nodes. `REDIS_TLS=0` is not enough for that.
     tls:
       tls ||
-      (urlIn(url ?? sentinels) !== undefined && (settings.tls === undefined || originOf(`${kind}.tls`) === 'REDIS_TLS')
+      (urlIn(url ?? sentinels) !== undefined &&
+      (settings.tls === undefined || originOf(`${kind}.tls`) === 'REDIS_TLS')
         ? undefined
         : false),
   };

@@ -43,7 +43,7 @@ export function addConnectionFlags(command: Command): void {
     add(`--${kind}-key <file>`, 'private key of the client certificate');
     add(`--${kind}-servername <name>`, 'name to verify in server certificates');
   }
-  add('--no-node-tls', 'allow nodes without TLS behind rediss+sentinel://');
+  add('--no-node-tls', 'allow nodes without TLS behind TLS sentinels');
   addList('--map-address <from=to>', 'replace an announced address (NAT)');
   add('--timeout-ms <ms>', `connect and command timeout (default: ${defaultTimeoutMs})`);
   add('-c, --config <file>', 'config file or sentinel.conf (default: the nearest switchmaster.json)');

@@ -35,7 +35,10 @@ it.each([
   ['SENTINEL_PASSWORD_FILE=a SENTINELS=s1 PASSWORD=secret', 'SWITCHMASTER_SENTINEL_PASSWORD_FILE'],
   ['PASSWORD=secret URL=redis://app:secret@r1', 'Set REDIS_USERNAME as well'],
   ['PASSWORD=secret URL=redis://app@r1', 'Set REDIS_USERNAME as well'],
-  ['SENTINEL_PASSWORD=b URL=sentinel://s1/m?sentinelUsername=a&sentinelPassword=b', 'REDIS_SENTINEL_USERNAME'],
+  [
+    'SENTINEL_PASSWORD=b URL=sentinel://s1/m?sentinelUsername=a&sentinelPassword=b',
+    'REDIS_SENTINEL_USERNAME',
+  ],
   ['DATABASE=2 HOST=r1', 'Set REDIS_DB'],
   ['DATABASE=2 HOST=r1 DB=3', 'Set REDIS_DB'],
   ['SENTINEL_DB=3 SENTINELS=s1', 'Set REDIS_DB'],

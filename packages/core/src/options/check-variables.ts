@@ -47,7 +47,8 @@ function messageFor(
       : names.flatMap((key) => variableIn(env, key) ?? []);
   const unapplied = set.filter((name) => !isAccepted(variables.get(name) ?? '', applied));
   if (unapplied.length === 0) return [];
-  const outcome = action === 'refuse' ? 'cannot be applied' : `${unapplied.length > 1 ? 'are' : 'is'} ignored`;
+  const outcome =
+    action === 'refuse' ? 'cannot be applied' : `${unapplied.length > 1 ? 'are' : 'is'} ignored`;
   return [`${unapplied.join(', ')} ${outcome}. ${advice.replace('$SOURCE', source)}.`];
 }
 

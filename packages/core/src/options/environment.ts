@@ -80,7 +80,10 @@ function noAddressError(env: Environment): SwitchmasterError {
   const foreign = foreignSentinelVariables(env).join(', ');
   const hint = 'Set REDIS_SENTINELS (such as s1:26379,s2:26379), REDIS_URL or REDIS_HOST.';
   const unread = foreign && ` switchmaster does not read ${foreign}.`;
-  return new SwitchmasterError('INVALID_OPTION', `No Redis address was found in the environment. ${hint}${unread}`);
+  return new SwitchmasterError(
+    'INVALID_OPTION',
+    `No Redis address was found in the environment. ${hint}${unread}`,
+  );
 }
 
 /**

@@ -153,7 +153,8 @@ function parseDatabase(
 
 function onlyOne(values: readonly string[], what: string, option: string): string | undefined {
   const different = [...new Set(values)];
-  if (different.length > 1) throw invalid(option, `one ${what} in the URL`, different.map(show).join(' and '));
+  if (different.length > 1)
+    throw invalid(option, `one ${what} in the URL`, different.map(show).join(' and '));
   return different[0];
 }
 

@@ -43,7 +43,8 @@ const sentinelLocation =
 
 const forSentinels = serverTexts.map((key) => `sentinel.${key}` as const);
 const byAddress = '$SOURCE decides whether Sentinel is used';
-const toUseSentinel = '$SOURCE names a standalone node. To use Sentinel, list the sentinels in REDIS_SENTINELS';
+const toUseSentinel =
+  '$SOURCE names a standalone node. To use Sentinel, list the sentinels in REDIS_SENTINELS';
 const useRedisDb = 'Set REDIS_DB instead. Data that was written without REDIS_DB is in database 0';
 const byUrl = 'The URL in $SOURCE takes precedence';
 
