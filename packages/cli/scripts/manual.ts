@@ -26,7 +26,7 @@ Most connection flags have [a variable](options.md#from-the-environment), such a
 override the environment, which overrides the config file. The \`REDIS_*\` variables come last.
 
 Passwords come from a variable, from the first line of a file, from stdin (\`-\`; the sentinels' is the first line), or from the config
-file. \`REDISCLI_AUTH\` and \`-a\` apply to servers for which no other password is set. Other users of the host can see \`-a\`.
+file. \`REDISCLI_AUTH\` and \`-a\` apply to servers for which no other password is set, but not to the sentinels if only the nodes use TLS. Other users of the host can see \`-a\`.
 
 \`NO_COLOR\` turns colors off, \`FORCE_COLOR\` turns them on in a pipe.`;
 

@@ -52,6 +52,13 @@ it('uses the same user, TLS and address mapping, and prints no password', () => 
   expect([...mapped, ...ping].join()).not.toContain('secret');
 });
 
+it('keeps REDISCLI_AUTH from a sentinel if only the nodes use TLS', () => {
+  const commands = runAt([{ address: { host: '10.0.1.1', port: 26_379 } }], ['PING']);
+  expect(lines(commands, { node: { password: 'secret', tls: {} } }, { REDISCLI_AUTH: 'secret' })).toEqual([
+    'env -u REDISCLI_AUTH redis-cli -h 10.0.1.1 -p 26379 PING',
+  ]);
+});
+
 it('waits before a loop', () => {
   const commands = runAt(at('a', 'b'), ['PING']).map((one, i) => (i === 0 ? { ...one, afterMs: 5000 } : one));
   expect(lines(commands)).toEqual([

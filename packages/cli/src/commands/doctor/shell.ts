@@ -53,11 +53,19 @@ function stepLines({ at, commands }: Step, context: ShellContext): string[] {
 }
 
 function cliLine(at: NodeAddress, target: string, { args }: Command, context: ShellContext): string {
-  const login = loginVariables(at, context).filter((name) => name !== 'REDISCLI_AUTH');
   const shellArgs = [...accessFlags(at, context), ...args].map((arg) =>
     arg === nodePassword ? `"$${authPassVariable(context)}"` : quote(String(arg), 'shell'),
   );
-  return [...login.map((name) => `REDISCLI_AUTH="$${name}"`), 'redis-cli', target, ...shellArgs].join(' ');
+  return [...loginPrefix(at, context), 'redis-cli', target, ...shellArgs].join(' ');
+}
+
+/** redis-cli sends `REDISCLI_AUTH` to every server. The password of nodes with TLS must not reach one in plain text. */
+function loginPrefix(at: NodeAddress, context: ShellContext): string[] {
+  const { options, snapshot, env } = context;
+  const [name] = loginVariables(at, context);
+  if (name !== undefined) return name === 'REDISCLI_AUTH' ? [] : [`REDISCLI_AUTH="$${name}"`];
+  const isExposed = env['REDISCLI_AUTH'] && options.node?.tls && !accessTo(at, options, snapshot).tls;
+  return isExposed ? ['env -u REDISCLI_AUTH'] : [];
 }
 
 function accessFlags(at: NodeAddress, { options, snapshot, env }: ShellContext): string[] {

@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import type { ConnectionOptions } from '../../../options/connection.ts';
 import type { Client, Connect } from './client.ts';
 import { loadOptional } from './load.ts';
 import { withoutUndefined, sentinelsOf, tlsOf } from './native-sentinel.ts';
@@ -6,26 +7,25 @@ import { withoutUndefined, sentinelsOf, tlsOf } from './native-sentinel.ts';
 /** ioredis with its own Sentinel support. */
 export const connect: Connect = async ({ deployment, connectionName, options }) => {
   const { Redis } = await loadOptional('ioredis', () => import('ioredis'));
-  const { name, node, sentinel } = deployment;
-  const sentinelTls = tlsOf(sentinel.tls);
-  return asClient(
-    new Redis({
-      name,
-      sentinels: sentinelsOf(deployment),
-      connectionName,
-      ...withoutUndefined({
-        username: node.username,
-        password: node.password,
-        tls: tlsOf(node.tls),
-        sentinelUsername: sentinel.username,
-        sentinelPassword: sentinel.password,
-        sentinelTLS: sentinelTls,
-        enableTLSForSentinelMode: sentinelTls && true,
-      }),
-      ...options,
-    }),
-  );
+  return asClient(new Redis({ ...ioredisOptions(deployment), connectionName, ...options }));
 };
+
+export function ioredisOptions(deployment: ConnectionOptions): object {
+  const { name, node, sentinel } = deployment;
+  const tls = tlsOf(node.tls);
+  return withoutUndefined({
+    name,
+    sentinels: sentinelsOf(deployment),
+    username: node.username,
+    password: node.password,
+    tls,
+    // Despite its name, this option turns on `tls` for the nodes.
+    enableTLSForSentinelMode: tls && true,
+    sentinelUsername: sentinel.username,
+    sentinelPassword: sentinel.password,
+    sentinelTLS: tlsOf(sentinel.tls),
+  });
+}
 
 export function asClient(redis: Redis): Client {
   // Without a listener, ioredis prints every error to the console.
