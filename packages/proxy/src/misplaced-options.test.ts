@@ -10,3 +10,7 @@ test('the error for misplaced options shows where they go', async () => {
   );
   await expect(createProxy(deployment, options)).rejects.toThrow('createProxy({ name, sentinels }, { … })');
 });
+
+test('a database in the URL is refused, because each client selects its own', async () => {
+  await expect(createProxy('redis://127.0.0.1:1/2', { listen: 0 })).rejects.toThrow('the database 2');
+});

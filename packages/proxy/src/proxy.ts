@@ -62,6 +62,10 @@ export async function createProxy(
   checkSource(source);
   const settings = parseProxyOptions(options);
   const lease = new ResolverLease(source);
+  if (lease.database) {
+    const message = `The proxy cannot apply the database ${lease.database} in the URL. Remove it, and select the database in each client of the proxy.`;
+    throw new SwitchmasterError('INVALID_OPTION', message);
+  }
   const resolver = lease.acquire(settings);
   const stats = createStats();
   const master = new Listener({ resolver, settings, stats, role: 'master' });
