@@ -140,7 +140,7 @@ function isOverridden(input: string, mix: Mix): boolean {
     if (key === 'host' || key === 'port') return isSet('sentinels') || 'hosts' in mix;
     if (field === 'password') return isSet(`${kind}.passwordFile`);
     // Either the variable or the scheme turns TLS on.
-    return field === 'tls' && mix[input] === '1' && mix['secure'] === 's';
+    return field === 'tls' && mix['secure'] === 's';
   };
   if (keys.some(losesTo)) return true;
   if (input === 'username') return hasPassword('node') && isSet('node.username');
@@ -208,9 +208,9 @@ it.each<[string, (url: string) => Deployment, 'sentinels only'?]>([
     expect([url, parsedOrRefused(() => pass(url))]).toEqual([url, parsedOrRefused(() => url)]);
 });
 
-it('a URL means the same in a sentinel set, except for the parts that its warnings name', async () => {
+it('a URL means the same in a sentinel set, except for the parts that it refuses or warns about', async () => {
   const urls = urlMixes
-    .map((mix) => urlOf({ ...mix, scheme: '+sentinel', name: 'users' }))
+    .map((mix) => urlOf({ ...mix, scheme: '+sentinel', name: 'users', db: '' }))
     .filter((url) => parsedOrRefused(() => url) !== 'INVALID_OPTION');
   const mapAddress = (): never => {
     throw new Error('This test opens no connection.');
@@ -224,6 +224,6 @@ it('a URL means the same in a sentinel set, except for the parts that its warnin
     expect(parseResolverOptions({ name: 'users', sentinels }).node).toEqual({ ...node, credentials: {} });
   }
   const messages = warn.mock.calls.map(([message]) => message).join('\n');
-  for (const part of ["master name 'users'", 'database 3', 'username and password'])
-    expect(messages).toContain(part);
+  for (const part of ["master name 'users'", 'username and password']) expect(messages).toContain(part);
+  expect(() => parseSetOptions({ sentinels: 'redis+sentinel://u1/users/3' })).toThrow('database 3');
 });

@@ -213,8 +213,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, client) => {
     expect(await derived.get('key')).toBe('value');
 
     const plain = await startTestCluster(singleNode);
-    const withoutTls = track(createRedis(resolverOf(plain), { client, tls: {} }));
-    await eventually(() => expect(withoutTls.errors[0]?.message).toMatch(/Set its `node.tls`/));
+    expect(() => createRedis(resolverOf(plain), { client, tls: {} })).toThrow('Set its `node.tls`');
   });
 });
 

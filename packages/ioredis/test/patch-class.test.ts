@@ -50,8 +50,8 @@ describe('the failover options', () => {
   });
 
   test('any other resolver option causes a warning, unless it is in effect, and the hook still applies', () => {
-    expectWarnings(/^`guard` is ignored.*The preload hook does not take it\. Use createRedis\(\)/);
-    const { options } = create({ guard: true, password: 'secret', node: { password: 'secret' } });
+    expectWarnings(/^`roleIntervalMs` is ignored.*The preload hook does not take it\. Use createRedis\(\)/);
+    const { options } = create({ roleIntervalMs: 5, password: 'secret', node: { password: 'secret' } });
     expect(options.Connector).toBe(SentinelConnector);
   });
 

@@ -19,6 +19,15 @@ async function reads(node: ClusterNode): Promise<number> {
   return Number(/cmdstat_get:calls=(\d+)/.exec(stats)?.[1] ?? 0);
 }
 
+it('a duplicate with `readReplicas: false` reads from the master', async () => {
+  const parent = track(createRedis(resolverOf(cluster), { readReplicas: true }));
+  const redis = track(parent.duplicate({ readReplicas: false } as object));
+  const master = await cluster.master();
+  await redis.get('a');
+  expect([await reads(master), await reads(replica)]).toEqual([1, 0]);
+  await master.command('CONFIG', 'RESETSTAT');
+});
+
 describe('with `readReplicas`', () => {
   it('reads go to a replica, and to the master after a write', async () => {
     const redis = track(createRedis(resolverOf(cluster), { readReplicas: { afterWriteMs: 60_000 } }));

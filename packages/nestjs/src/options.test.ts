@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClientDriver } from './client-driver.ts';
 import { ioredis } from './ioredis/index.ts';
+import { SwitchmasterModule } from './module/switchmaster.module.ts';
 import { nodeRedis, nodeRedisPool } from './node-redis/index.ts';
 import { parseOptions } from './options.ts';
 
@@ -14,4 +15,12 @@ test.each<[string, string, ClientDriver | false]>([
   ['db', 'configure the custom client in its driver', { ...ioredis(), library: 'custom' }],
 ])('the advice for `%s` depends on the driver: %s', (name, advice, client) => {
   expect(() => parseOptions({ name: 'mymaster', sentinels: [], client, [name]: 1 })).toThrow(advice);
+});
+
+test.each(['durable', 'readReplicas', 'db', 'tls', 'node'])('`%s` beside useFactory is refused', (name) => {
+  const useFactory = (): never => expect.unreachable();
+  expect(() => SwitchmasterModule.forRootAsync({ useFactory, [name]: 1 })).toThrow(
+    `\`${name}\` beside the factory`,
+  );
+  expect(SwitchmasterModule.forRootAsync({ useFactory, [name]: false }).module).toBe(SwitchmasterModule);
 });

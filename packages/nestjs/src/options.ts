@@ -6,7 +6,14 @@ import {
   type WithNodesOrUrl,
   type ResolverOptions,
 } from '@switchmaster/core';
-import { checkDeploymentKeys, clientHints, likelyLibrary, validate } from '@switchmaster/core/internal';
+import {
+  checkDeploymentKeys,
+  clientHints,
+  clientOptionNames,
+  likelyLibrary,
+  resolverNames,
+  validate,
+} from '@switchmaster/core/internal';
 import { isClientDriver, type ClientDriver } from './client-driver.ts';
 import type { EventSink } from './connection/events.ts';
 import { defaultConnectionName, type RedisReference } from './tokens.ts';
@@ -150,6 +157,26 @@ function rejectExtras(options: object): void {
   throw new SwitchmasterError(
     'INVALID_OPTION',
     `\`${name}\` cannot come from the factory, because Nest needs it before the factory runs. Move it: forRootAsync({ ${name}, useFactory }).`,
+  );
+}
+
+/** Rejects the options of a connection or a client beside `useFactory`, `useClass` or `useExisting`, where Nest drops them. */
+export function checkBesideFactory(options: object): void {
+  const known = [
+    ...resolverNames,
+    ...clientOptionNames,
+    'client',
+    'username',
+    'password',
+    'credentials',
+    'tls',
+  ];
+  // Many Nest modules take a `name` here, and the factory must supply the master's anyway.
+  const names = known.filter((name) => name !== 'name' && Reflect.get(options, name));
+  if (names.length === 0) return;
+  throw new SwitchmasterError(
+    'INVALID_OPTION',
+    `forRootAsync() cannot apply \`${names.join('`, `')}\` beside the factory. Return the resolver's options from the factory, and those of the client in its \`client\`, as in ioredis({ durable }).`,
   );
 }
 

@@ -87,8 +87,8 @@ test('our createSentinel() applies the command options in nodeClientOptions', as
 });
 
 test('our createSentinel() connects despite an invalid failover option', async () => {
-  expectWarnings(/`onMinority` is ignored.*'stop'/);
-  const client = await connect(redis, { onMinority: 'stop' });
+  expectWarnings(/`switchOn` is ignored.*'never'/);
+  const client = await connect(redis, { switchOn: 'never' });
   expect(await client.ping()).toBe('PONG');
 });
 

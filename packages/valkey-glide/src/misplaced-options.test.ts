@@ -30,3 +30,10 @@ test.each([
 ])('the advice for `%s` says how the equivalent differs', (name, advice) => {
   expect(() => createGlideClient({ ...deployment, [name]: 2 })).toThrow(advice);
 });
+
+test.each([
+  [{ role: 'replica' }, 'set `readFrom` or `readReplicas`'],
+  [{ node: { tls: true } }, '`node` cannot be applied'],
+])('%j in the second argument is refused', (options, message) => {
+  expect(() => createGlideClient('redis://127.0.0.1:1', options as object)).toThrow(message);
+});

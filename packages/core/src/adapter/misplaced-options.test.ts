@@ -5,12 +5,12 @@ import { createSentinelSet } from '../index.ts';
 import { resolverNames } from '../options/names.ts';
 import type { Deployment } from '../options/types.ts';
 import { createResolver } from '../resolver/resolver.ts';
-import { warnOfResolverOptions } from './misplaced-options.ts';
+import { checkMisplacedOptions } from './misplaced-options.ts';
 
 const url = 'redis+sentinel://s1/mymaster';
 
-function check(...args: Parameters<typeof warnOfResolverOptions>): string[] {
-  return warningsOf(() => warnOfResolverOptions(...args));
+function check(...args: Parameters<typeof checkMisplacedOptions>): string[] {
+  return warningsOf(() => checkMisplacedOptions(...args));
 }
 
 test.each(resolverNames)('`%s` causes one warning, which does not show the value', (name) => {
@@ -35,19 +35,44 @@ test.each<[string, object, Deployment]>([
 
 test.each([
   ['node', { password: 'b' }, { password: 'a' }],
+  ['node', { username: 'app', password: 'a' }, { password: 'a' }],
+  ['node', { tls: true }, {}],
+  ['node', { tls: { servername: 'a' } }, { tls: true }],
+  ['node', { credentials: (): object => ({}) }, {}],
+  ['sentinel', { tls: {} }, {}],
+  ['sentinel', { password: 'b' }, {}],
   ['switchOn', 'announcement', 'promotion'],
   ['hold', {}, false],
-])('`%s`: %j is not in effect if the resolver has %j', (name, value, inResolver) => {
-  expect(check({ [name]: value }, { url, [name]: inResolver })).toEqual([
-    expect.stringContaining('Move it to the first argument'),
-  ]);
+  ['onMinority', 'hold', undefined],
+  ['guard', true, undefined],
+  ['prefer', (): never[] => [], undefined],
+  ['mapAddress', { 'a:1': 'b:1' }, undefined],
+])('`%s`: %j is refused if the resolver has %j', (name, value, inResolver) => {
+  expect(() => check({ [name]: value }, { url, [name]: inResolver })).toThrow(
+    new RegExp(`^\`${name}\` cannot be applied.*Move it to the first argument`),
+  );
+});
+
+test.each(['rediss://r1', 'redis://:secret@r1', 'redis://r1/2'])('the URL %s is refused', (other) => {
+  expect(() => check({ url: other }, url)).toThrow(/^`url` cannot be applied(?!.*secret)/);
+});
+
+test.each<[object, Deployment]>([
+  [{ node: { password: 'a', tls: true } }, 'rediss+sentinel://:a@s1/mymaster'],
+  [{ node: { password: 'a' }, password: 'a' }, url],
+  [{ node: { tls: false, password: '', username: 'default' } }, url],
+  [{ sentinel: { password: 'a' } }, 'redis://r1'],
+  [{ url: 'redis://:a@r1/2', password: 'a', db: 2 }, url],
+  [{ sentinel: true, node: 'r1', hold: false, switchOn: 'promotion' }, url],
+])('%j asks for nothing that %j lacks', (options, deployment) => {
+  expect(() => check(options, deployment)).not.toThrow();
 });
 
 test('a resolver is compared by the options with which it was created', async () => {
   const options = { name: 'mymaster', sentinels: [closedAddress], switchOn: 'promotion' } as const;
   await using resolver = createResolver(options);
-  expect(check({ ...options, onMinority: 'hold' }, resolver)).toEqual([
-    expect.stringMatching(/^`onMinority` .*Move it to createResolver\(\)/),
+  expect(check({ ...options, roleIntervalMs: 5 }, resolver)).toEqual([
+    expect.stringMatching(/^`roleIntervalMs` .*Move it to createResolver\(\)/),
   ]);
 });
 

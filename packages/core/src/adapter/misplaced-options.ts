@@ -1,13 +1,22 @@
-// The warning for a resolver option among a client's options. It is no error, because released programs pass such options.
+// The error or warning for a resolver option among a client's options.
 
 import { isDeepStrictEqual } from 'node:util';
 import { resolverOrigins } from '../cross-copy.ts';
+import { SwitchmasterError } from '../errors.ts';
 import { isResolver, type Resolver } from '../resolver/resolver.ts';
-import { parseResolverOptions } from '../options/deployment.ts';
+import { urlAsksForMore } from '../options/applied-settings.ts';
 import { resolverNames, setOnlyNames } from '../options/names.ts';
 import type { Deployment } from '../options/types.ts';
 import { warnIgnoredOnce } from '../options/warnings.ts';
 import { isSentinelSet } from '../sentinels/types.ts';
+import {
+  fieldsOf,
+  isSet,
+  setFields,
+  unappliedServerOptions,
+  valuesInEffect,
+  type Fields,
+} from './values-in-effect.ts';
 
 /** A place where a user may write resolver options, although they are not applied there. */
 export interface Placement {
@@ -22,19 +31,63 @@ export function resolverNamesIn(options: object | null | undefined): string[] {
   return resolverNames.filter((name) => isSet(fieldsOf(options)[name]));
 }
 
-/** Warns of each resolver option in `options` that is not applied, unless the resolver of `source` has the same value. */
-export function warnOfResolverOptions(
+/**
+ * Checks each resolver option in `options` that is not applied, unless the resolver of `source` has the same value. Warns
+ * if ignoring it can do no harm.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION` for any other.
+ */
+export function checkMisplacedOptions(
   options: object | null | undefined,
   source: Resolver | Deployment,
   { applied = [], fix = (name) => fixFor(source, name) }: Placement = {},
 ): void {
   const names = resolverNamesIn(options).filter((name) => !applied.includes(name));
   if (names.length === 0) return;
-  const values = valuesOf(source);
-  for (const name of names.filter((one) => !isInEffect(fieldsOf(options)[one], values[one])))
-    warnIgnoredOnce(
-      `\`${name}\` is ignored among the client's options, because it is an option of the resolver. ${name === 'commandTimeoutMs' ? timeoutFix : fix(name)}`,
+  const given = fieldsOf(options);
+  const values = withClientValues(valuesInEffect(source), given);
+  const ignored = names.filter((name) => !isInEffect(given[name], values[name]));
+  const describe = (name: string, outcome: string): string =>
+    `\`${name}\` ${outcome} among the client's options, because it is an option of the resolver. ${name === 'commandTimeoutMs' ? timeoutFix : fix(name)}`;
+  const refused = ignored.filter((name) => asksForProtection[name]?.(given[name], values));
+  if (refused.length > 0)
+    throw new SwitchmasterError(
+      'INVALID_OPTION',
+      refused.map((name) => describe(name, 'cannot be applied')).join(' '),
     );
+  for (const name of ignored) warnIgnoredOnce(describe(name, 'is ignored'));
+}
+
+/**
+ * The values that ask for TLS, credentials, a database, a route or a protection against lost writes. An application may use
+ * the same names for other values, and pass its whole configuration to a client.
+ */
+const asksForProtection: Readonly<Record<string, (value: unknown, values: Fields) => boolean>> = {
+  node: (value, values) => unappliedServerOptions(value, values, 'node').length > 0,
+  sentinel: (value, values) => unappliedServerOptions(value, values, 'sentinel').length > 0,
+  url: isStricterUrl,
+  sentinels: isStricterUrl,
+  nodes: isStricterUrl,
+  mapAddress: (value) => typeof value === 'function' || isGroup(value),
+  prefer: (value) => typeof value === 'function',
+  guard: (value) => value === true || isGroup(value),
+  hold: isGroup,
+  switchOn: (value) => value === 'announcement',
+  onMinority: (value) => value === 'hold',
+};
+
+function isStricterUrl(value: unknown, { node, database = 0 }: Fields): boolean {
+  const { tls, username = 'default', password } = setFields(node);
+  const applied = { tls: Boolean(tls), username: username as string, hasPassword: password !== undefined };
+  return [value]
+    .flat()
+    .some((url) => typeof url === 'string' && urlAsksForMore(url, applied, Number(database)));
+}
+
+/** A client's own credentials and database take precedence over those of its resolver. */
+function withClientValues(values: Fields, { username, password, db, database, databaseId }: Fields): Fields {
+  const node = { ...fieldsOf(values['node']), ...setFields({ username, password }) };
+  return { ...values, node, database: db ?? database ?? databaseId ?? values['database'] };
 }
 
 /** Moved to the resolver, a value that is meant for commands would delay the detection of a dead connection. */
@@ -42,8 +95,9 @@ const timeoutFix =
   "To limit how long a command waits, set ioredis' `commandTimeout`, node-redis' `commandOptions.timeout` or GLIDE's `requestTimeout`.";
 
 function fixFor(source: Resolver | Deployment, name: string): string {
-  if (['url', 'sentinels', 'nodes'].includes(name)) return 'Remove it: the resolver supplies the address.';
-  if (isSentinelSet(valuesOf(source)['sentinels']) && setOnlyNames.some((one) => one === name))
+  if (['url', 'sentinels', 'nodes'].includes(name))
+    return 'Remove it, or pass it to the resolver, which supplies the address.';
+  if (isSentinelSet(valuesInEffect(source)['sentinels']) && setOnlyNames.some((one) => one === name))
     return 'Move it to createSentinelSet().';
   if (isResolver(source)) return `Move it to ${resolverOrigins.get(source)?.place ?? 'createResolver()'}.`;
   return typeof source === 'string'
@@ -51,41 +105,16 @@ function fixFor(source: Resolver | Deployment, name: string): string {
     : "Move it to the first argument, which has the resolver's options.";
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-
-/** The options of a resolver. Of a custom resolver, or one from an older copy, only the public fields are known. */
-function valuesOf(source: Resolver | Deployment): Fields {
-  if (!isResolver(source)) return withDefaults(source);
-  const origin = resolverOrigins.get(source);
-  return origin ? withDefaults(origin.options as Deployment) : { name: source.name, prefer: source.prefer };
-}
-
-function withDefaults(deployment: Deployment): Fields {
-  const given = typeof deployment === 'string' ? { url: deployment } : deployment;
-  const set = Object.entries(given).filter(([, value]) => isSet(value));
-  try {
-    const { source, settings, node: _, ...parsed } = parseResolverOptions(deployment);
-    return { ...source, ...settings, ...parsed, guard: false, ...Object.fromEntries(set) };
-  } catch {
-    // Whoever creates the resolver reports invalid options.
-    return Object.fromEntries(set);
-  }
-}
-
 /** A group of options, such as `node`, may have further fields in the resolver. */
 function isInEffect(value: unknown, inResolver: unknown = {}): boolean {
   if (!isGroup(value) || !isGroup(inResolver)) return isDeepStrictEqual(value, inResolver);
-  return Object.entries(value).every(([key, one]) => !isSet(one) || isDeepStrictEqual(one, inResolver[key]));
+  return Object.entries(setFields(value)).every(([key, one]) =>
+    key === 'tls' && typeof one === 'boolean'
+      ? one === Boolean(inResolver[key])
+      : isDeepStrictEqual(one, inResolver[key]),
+  );
 }
 
 function isGroup(value: unknown): value is Fields {
   return Object.prototype.toString.call(value) === '[object Object]';
-}
-
-function isSet(value: unknown): boolean {
-  return (value ?? '') !== '';
-}
-
-function fieldsOf(options: object | null | undefined): Fields {
-  return (options ?? {}) as Fields;
 }

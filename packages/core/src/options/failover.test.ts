@@ -68,4 +68,10 @@ describe("the failover options among a library's options", () => {
     pickFailoverOptions(options);
     expect(pickFailoverOptions(options)).toEqual({ ...valid, [name]: undefined });
   });
+
+  it('are refused if `onMinority` is invalid, because its default is less safe', () => {
+    expect(() => pickFailoverOptions({ onMinority: 'stop' })).toThrow(
+      "`onMinority`: expected 'continue' or 'hold'",
+    );
+  });
 });

@@ -3,11 +3,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import {
   createFailoverStream,
   isSwitchmasterError,
-  SwitchmasterError,
   type AdapterStreamOptions,
   type FailoverStream,
   type Resolver,
 } from '@switchmaster/core';
+import { plainResolverError } from '../unapplied-options.ts';
 
 /**
  * - `lost`: the connection broke, or could not be made.
@@ -46,12 +46,10 @@ export class Attempt {
     if (this.end) throw new Error('Connection is closed.');
     const stream = (this.#stream = createFailoverStream(this.resolver, options));
     await connected(stream);
+    // Only a custom resolver gets here without TLS. Any other is checked when the client is created.
     if (requiresTls && !stream.encrypted) {
       stream.destroy();
-      throw new SwitchmasterError(
-        'INVALID_OPTION',
-        'The client has the option `tls`, but the resolver connects without TLS. Set its `node.tls`.',
-      );
+      throw plainResolverError();
     }
     this.#isConnected = true;
     // If traffic is held during the handshake, close the stream and reconnect. Otherwise the handshake would hit

@@ -1,17 +1,19 @@
-import { formatAddress } from '@switchmaster/core';
-import { renameOptionsInError } from '@switchmaster/core/adapter';
+import { formatAddress, type ResolverOptions } from '@switchmaster/core';
+import { renameOptionsInError, type ResolverLease } from '@switchmaster/core/adapter';
 import {
+  checkMisplacedOptions,
   debug,
   defaultCommandTimeoutMs,
   hookOptionNames,
+  needsHook,
   pickHookOptions,
   warnIgnoredOnce,
-  warnOfResolverOptions,
 } from '@switchmaster/core/internal';
 import { hookConstructor } from '../constructor-hook.ts';
 import type { Client, RedisClass } from '../internals.ts';
 import { roleOf } from '../options.ts';
 import { libraryNames, optionNames, resolverOptions, sentinelAddresses } from '../sentinel-options.ts';
+import { checkAdapterOptions, checkSentinelModeTls } from '../unapplied-options.ts';
 import { sourceFor } from './leases.ts';
 import { SentinelConnector, type SentinelClientOptions } from './sentinel-connector.ts';
 
@@ -44,7 +46,7 @@ export function patchClass(Class: RedisClass, library: string, log: Log): boolea
     parseOptions(this: ConstructingClient, ...args: unknown[]): void {
       Reflect.set(prototype, patched, true);
       parseOptions.apply(this, args);
-      replaceConnector(this, library, log);
+      replaceConnector(this, args, library, log);
     },
   });
   return true;
@@ -57,27 +59,52 @@ const placement = {
     'The preload hook does not take it. Use createRedis(), and pass it in the first argument.',
 };
 
-function replaceConnector(client: ConstructingClient, library: string, log: Log): void {
+function replaceConnector(
+  client: ConstructingClient,
+  args: readonly unknown[],
+  library: string,
+  log: Log,
+): void {
   const { options } = client;
   // A duplicate inherits the connector, but may have other options.
   if (options.Connector === SentinelConnector) delete options.Connector;
   if (options.Connector) return debug?.(`hook: leave a client of ${library} alone: it has a \`Connector\``);
   if (!options.sentinels) return debug?.(`hook: leave a client of ${library} alone: it has no \`sentinels\``);
+  checkAdapterOptions(options);
+  checkSentinelModeTls(options, args);
+  const translation = translate(options);
+  if ('error' in translation && needsHook(options)) throw translation.error;
+  checkMisplacedOptions(
+    options,
+    'error' in translation ? { sentinels: [] } : translation.resolver,
+    placement,
+  );
+  if ('error' in translation) {
+    const { message } = translation.error;
+    debug?.(`hook: leave a client of ${library} alone: ${message}`);
+    return log(`${library} keeps its own Sentinel support for '${options.name}': ${message}`);
+  }
+  const { lease, nodes } = translation;
+  const sentinels = sentinelAddresses(options).map(formatAddress).join(', ');
+  warnOfSentinelTimeout(options);
+  options.Connector = SentinelConnector;
+  // The lease is normally released when a connection ends. This covers a client that ends without ever connecting.
+  client.on('end', () => lease.release(client));
+  debug?.(`hook: adopt a client of ${library} for ${nodes} '${lease.name}'`);
+  log(`${library} follows ${nodes} '${lease.name}', sentinels ${sentinels}`);
+}
+
+type Translation =
+  | { readonly lease: ResolverLease; readonly resolver: ResolverOptions; readonly nodes: string }
+  | { readonly error: Error };
+
+/** ioredis accepts some options that a resolver does not. */
+function translate(options: SentinelClientOptions): Translation {
   try {
     const nodes = roleOf(options.role) === 'master' ? 'the master' : 'the replicas of';
-    const { lease } = sourceFor(options);
-    const sentinels = sentinelAddresses(options).map(formatAddress).join(', ');
-    warnOfResolverOptions(options, resolverOptions(options), placement);
-    warnOfSentinelTimeout(options);
-    options.Connector = SentinelConnector;
-    // The lease is normally released when a connection ends. This covers a client that ends without ever connecting.
-    client.on('end', () => lease.release(client));
-    debug?.(`hook: adopt a client of ${library} for ${nodes} '${lease.name}'`);
-    log(`${library} follows ${nodes} '${lease.name}', sentinels ${sentinels}`);
+    return { lease: sourceFor(options).lease, resolver: resolverOptions(options), nodes };
   } catch (error) {
-    const { message } = renameOptionsInError(error as Error, optionNames);
-    debug?.(`hook: leave a client of ${library} alone: ${message}`);
-    log(`${library} keeps its own Sentinel support for '${options.name}': ${message}`);
+    return { error: renameOptionsInError(error as Error, optionNames) };
   }
 }
 

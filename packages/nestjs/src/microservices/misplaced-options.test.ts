@@ -1,6 +1,8 @@
+import { once } from 'node:events';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { Redis } from 'ioredis';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { sentinelTransport } from './index.ts';
 
 const deployment = { name: 'mymaster', sentinels: [] };
@@ -28,4 +30,21 @@ test.each([
   ['lazyConnect', 'remove it'],
 ])('the advice for `%s` names no option that the transport ignores', (name, advice) => {
   expect(() => sentinelTransport({ ...deployment, [name]: 1 })).toThrow(advice);
+});
+
+test("a resolver that is created for the transport uses the transport's `tls`", async () => {
+  const sockets: Socket[] = [];
+  const server = createServer((one) => sockets.push(one.on('error', () => {}))).listen(0, '127.0.0.1');
+  onTestFinished(() => {
+    server.close();
+    for (const one of sockets) one.destroy();
+  });
+  await once(server, 'listening');
+  const url = `redis://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const { options } = sentinelTransport(url, { password: 'secret', tls: {} });
+  const client = new Redis(options as object).on('error', () => {});
+  onTestFinished(() => client.disconnect());
+  const [socket] = (await once(server, 'connection')) as [Socket];
+  const [bytes] = (await once(socket, 'data')) as [Buffer];
+  expect(bytes[0], 'the type of a TLS handshake record').toBe(0x16);
 });

@@ -1,8 +1,9 @@
 import { formatAddress } from '@switchmaster/core';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
-import { debug, parseLocation } from '@switchmaster/core/internal';
+import { debug, needsHook, parseLocation } from '@switchmaster/core/internal';
 import type { SentinelClass } from '../internals.ts';
 import type { Library } from '../library.ts';
+import { checkIgnoredOptions } from '../sentinel/misplaced-options.ts';
 import { optionNames, type SentinelOptions } from '../sentinel/options.ts';
 import { patchSentinel, type Sentinel } from '../sentinel/patch.ts';
 
@@ -20,6 +21,7 @@ export function patchClass(
   debug?.(`hook: leave all clients of ${name} alone, except those of createSentinel()`);
   const { factory } = Class;
   const patch = (sentinel: Sentinel, options: SentinelOptions): Sentinel => {
+    checkIgnoredOptions(options, true);
     try {
       patchSentinel(sentinel, library(), options);
       const { addresses } = parseLocation(options.sentinelRootNodes, 'sentinels', 'sentinel');
@@ -27,7 +29,9 @@ export function patchClass(
       debug?.(`hook: adopt a client of ${name} for the master '${options.name}'`);
       log(`${name} follows the master '${options.name}', sentinels ${sentinels}`);
     } catch (error) {
-      const { message } = renameOptionsInError(error as Error, optionNames);
+      const renamed = renameOptionsInError(error as Error, optionNames);
+      if (needsHook(options) || needsHook(options.nodeClientOptions)) throw renamed;
+      const { message } = renamed;
       debug?.(`hook: leave a client of ${name} alone: ${message}`);
       log(`${name} keeps its own Sentinel support for '${options.name}': ${message}`);
     }

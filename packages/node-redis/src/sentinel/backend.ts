@@ -1,12 +1,10 @@
 import type { EventEmitter } from 'node:events';
 import { isSwitchmasterError, type NodeAddress } from '@switchmaster/core';
 import { renameOptionsInError, ResolverLease } from '@switchmaster/core/adapter';
-import { hookOptionNames } from '@switchmaster/core/internal';
 import type { Command, LeaseBackend } from '../internals.ts';
 import { clientClosedError, respOf, type Library } from '../library.ts';
 import { Connections, type NodeType } from './connections.ts';
 import type { LeaseKind } from './lease-pool.ts';
-import { warnOfMisplacedOptions, warnOfSocketOptions } from './misplaced-options.ts';
 import type { NodeConnection } from './node-connection.ts';
 import {
   optionNames,
@@ -59,8 +57,6 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     this.#library = library;
     this.#config = parseSentinelOptions(this.#isClient ? options : optionsForHook(options));
     this.#resolverLease = new ResolverLease(this.#config.resolver);
-    warnOfMisplacedOptions(options, this.#config.resolver, this.#isClient ? undefined : hookOptionNames);
-    warnOfSocketOptions(options);
     this.#owner = owner;
     this.keyPrefix = this.#config.keyPrefix;
   }

@@ -24,7 +24,8 @@ export interface SentinelOptions extends SentinelFailoverOptions {
 type NodeAddressMap = Readonly<Record<string, NodeAddress>> | ((address: string) => NodeAddress | undefined);
 type ServerOptions = NonNullable<ResolverOptions['node']>;
 
-interface ServerClientOptions extends CredentialOptions {
+export interface ServerClientOptions extends CredentialOptions {
+  readonly keyPrefix?: unknown;
   readonly url?: string | undefined;
   readonly socket?: ServerSocketOptions | undefined;
 }

@@ -10,6 +10,7 @@ import { invoke, isUnsubscribe, isVersion6, subscriptionMethods, type Library } 
 import { defaultWaitMs, hasTimeout } from '../options.ts';
 import { assertSentinelInternals } from '../private-members.ts';
 import { Backend, type BackendOwner, type LeaseHandle } from './backend.ts';
+import { checkIgnoredOptions } from './misplaced-options.ts';
 import type { SentinelOptions } from './options.ts';
 import { transferMethods } from './subscription-transfer.ts';
 
@@ -54,6 +55,7 @@ export function patchSentinel(
     scanIterator,
     duplicate(this: Sentinel, overrides?: object) {
       const merged = { ...options, commandOptions: this.commandOptions, ...overrides };
+      checkIgnoredOptions(merged, extension === undefined);
       return patchSentinel(newSentinelLike(self, merged), library, merged, extension);
     },
     getMasterNode: () => backend.masterNode,
