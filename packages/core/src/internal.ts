@@ -1,10 +1,10 @@
 // `@switchmaster/core/internal`: for the other switchmaster packages only. It may change in any release.
 
 export { clientLeases } from './adapter/client-leases.ts';
+export { isConnectedBrand } from './adapter/is-connected.ts';
 export { checkMisplacedOptions, resolverNamesIn } from './adapter/misplaced-options.ts';
 export { logRestrictions, needsHook, preloadSettings } from './adapter/preload.ts';
 export { hasPlainNodes, unappliedServerOptions, valuesInEffect } from './adapter/values-in-effect.ts';
-export { isConnectedBrand } from './adapter/is-connected.ts';
 export { nextId, resolverOrigins } from './cross-copy.ts';
 export { debug } from './debug.ts';
 export { minDownAfterMs } from './guard/blockers.ts';

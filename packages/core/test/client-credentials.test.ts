@@ -203,10 +203,16 @@ it('the error for a missing password names the options that can hold it', async 
 describe('withClientDefaults()', () => {
   it.each([
     [undefined, { password: 'client', tls: true }],
-    [{ tls: false }, { password: 'client', tls: false }],
+    [{ tls: { servername: 'a' } }, { password: 'client', tls: { servername: 'a' } }],
     [{ password: 'own' }, { password: 'own', tls: true }],
   ])('fills the gaps of node: %o', (node, expected) => {
     const merged = withClientDefaults({ sentinels: 's1', node }, { password: 'client', tls: true });
     expect(merged).toEqual({ sentinels: 's1', node: expected });
+  });
+
+  it("refuses a client's TLS if `node.tls` is false", () => {
+    expect(() => withClientDefaults({ sentinels: 's1', node: { tls: false } }, { tls: true })).toThrow(
+      '`node.tls` is false',
+    );
   });
 });

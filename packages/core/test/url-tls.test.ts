@@ -175,6 +175,8 @@ it('a silent candidate gets no time for handshakes if the nodes use plain text',
     url,
     sentinel: { tls: { ca: certificate.ca } },
     node: { tls: false },
+    // The hold ends only after a last poll of the candidate has timed out.
+    commandTimeoutMs: 1000,
   });
   const limits = { holdTimeoutMs: 100, stallTimeoutMs: 200, tlsStallTimeoutMs: 600_000 };
   await using resolver = resolverFromParsed({ ...options, settings: { ...options.settings, ...limits } });

@@ -12,7 +12,8 @@ const clientNames = [
 export function checkPoolOptions(poolOptions: ClientOptions, { library, own, stream }: ClientConfig): void {
   const applied = { ...library, ...own, role: stream.role };
   const names = clientNames.filter((name) => {
-    const [value, inEffect]: unknown[] = [Reflect.get(poolOptions, name), Reflect.get(applied, name)];
+    const value: unknown = Reflect.get(poolOptions, name);
+    const inEffect: unknown = Reflect.get(applied, name);
     return value !== undefined && !isDeepStrictEqual(value || undefined, inEffect || undefined);
   });
   if (names.length > 0) {

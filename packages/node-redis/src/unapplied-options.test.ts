@@ -2,8 +2,6 @@ import { closedPort } from '@switchmaster/test-support/closed-port';
 import * as redis from 'redis';
 import { describe, expect, test } from 'vitest';
 import { createClient, createClientPool, createSentinel } from './index.ts';
-import type { SentinelClass } from './internals.ts';
-import type { Library } from './library.ts';
 import { patchClass } from './register/hook.ts';
 
 const url = `redis+sentinel://127.0.0.1:${closedPort}/mymaster`;
@@ -12,8 +10,8 @@ const deployment = { name: 'mymaster', sentinelRootNodes: [{ host: '127.0.0.1', 
 /** Stands in for the class of node-redis, which other tests use without the hook. */
 const Hooked = { factory: () => (options: object) => redis.createSentinel(options as never) };
 patchClass(
-  Hooked as unknown as SentinelClass,
-  () => redis as Library,
+  Hooked,
+  () => redis,
   'node-redis',
   () => {},
 );

@@ -13,12 +13,19 @@ function check(...args: Parameters<typeof checkMisplacedOptions>): string[] {
   return warningsOf(() => checkMisplacedOptions(...args));
 }
 
-test.each(resolverNames)('`%s` causes one warning, which does not show the value', (name) => {
-  const placement = { fix: (): string => 'Move it.' };
-  expect(check({ [name]: 'secret', db: 1 }, url, placement)).toEqual([
-    `\`${name}\` is ignored among the client's options, because it is an option of the resolver. Move it.`,
-  ]);
-  expect(check({ [name]: 'other' }, url, placement)).toEqual([]);
+test.each(resolverNames.filter((name) => name !== 'commandTimeoutMs'))(
+  '`%s` causes one warning, which does not show the value',
+  (name) => {
+    const placement = { fix: (): string => 'Move it.' };
+    expect(check({ [name]: 'secret', db: 1 }, url, placement)).toEqual([
+      `\`${name}\` is ignored among the client's options, because it is an option of the resolver. Move it.`,
+    ]);
+    expect(check({ [name]: 'other' }, url, placement)).toEqual([]);
+  },
+);
+
+test("the advice for `commandTimeoutMs` names the client's own timeout", () => {
+  expect(check({ commandTimeoutMs: 5 }, url)).toEqual([expect.stringContaining('`commandTimeout`')]);
 });
 
 test.each<[string, object, Deployment]>([
@@ -65,7 +72,7 @@ test.each<[object, Deployment]>([
   [{ url: 'redis://:a@r1/2', password: 'a', db: 2 }, url],
   [{ sentinel: true, node: 'r1', hold: false, switchOn: 'promotion' }, url],
 ])('%j asks for nothing that %j lacks', (options, deployment) => {
-  expect(() => check(options, deployment)).not.toThrow();
+  expect(() => check(options, deployment, { fix: () => 'This is harmless.' })).not.toThrow();
 });
 
 test('a resolver is compared by the options with which it was created', async () => {

@@ -42,7 +42,7 @@ test("a resolver that is created for the transport uses the transport's `tls`", 
   await once(server, 'listening');
   const url = `redis://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const { options } = sentinelTransport(url, { password: 'secret', tls: {} });
-  const client = new Redis(options as object).on('error', () => {});
+  const client = new Redis(options).on('error', () => {});
   onTestFinished(() => client.disconnect());
   const [socket] = (await once(server, 'connection')) as [Socket];
   const [bytes] = (await once(socket, 'data')) as [Buffer];
