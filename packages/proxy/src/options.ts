@@ -33,9 +33,8 @@ export interface ProxyOptions {
   /** Options of `tls.createServer()`, for connections from clients. Default: plain TCP. */
   readonly tls?: TlsOptions | undefined;
   /**
-   * Authenticates every client as the resolver's user, so clients need no password. Use it only if nothing but your
-   * application can reach the proxy, as in a sidecar. Default: `false`, so each client authenticates as it would with a
-   * server.
+   * Authenticates every client with the resolver's user and certificate, so clients need neither. Use it only if nothing
+   * but your application can reach the proxy, as in a sidecar. Default: `false`, so each client authenticates itself.
    */
   readonly lendCredentials?: boolean | undefined;
   /** Acknowledges a write only when replicas have confirmed it. Otherwise the client gets an `IN_DOUBT` error. */
@@ -61,6 +60,8 @@ export interface ProxySettings extends Pick<ProxyOptions, 'socketMode' | 'tls' |
   readonly replicas: BoundAddress | undefined;
   readonly status: BoundAddress | undefined;
   readonly lendCredentials: boolean;
+  /** Whether only clients with a certificate from the configured CA can connect. */
+  readonly verifiesClients: boolean;
   readonly maxClients: number;
   readonly maxHeldBytes: number;
   readonly waitMs: number;
@@ -107,6 +108,8 @@ export function parseProxyOptions(options: ProxyOptions): ProxySettings {
     status: status === undefined ? undefined : parseListenAddress(status, 'status', host),
     tls: tls && parseTls(tls),
     lendCredentials: validate.flag(options.lendCredentials, 'lendCredentials', false),
+    // Without `ca`, Node.js accepts a certificate from any public CA.
+    verifiesClients: Boolean(tls?.requestCert === true && tls.ca && tls.rejectUnauthorized !== false),
     durable: durable ? parseDurable(durable, 'master') : undefined,
     readReplicas: readReplicas && { afterWriteMs: parseReadReplicas(readReplicas, 'master') },
     maxClients: validate.count(options.maxClients, 'maxClients', 10_000),

@@ -75,6 +75,11 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    * itself. Default: `true`.
    */
   readonly shareCredentials?: boolean | undefined;
+  /**
+   * For adapters. If `false` like `shareCredentials`, a connection with the resolver's client certificate is used only
+   * if the server demands a password. Default: `true`.
+   */
+  readonly shareCertificate?: boolean | undefined;
   /** For adapters. Calls `credentials` for each new connection, and uses the result even if it names another user. */
   readonly replacesUser?: boolean | undefined;
   /**
@@ -130,6 +135,7 @@ const adapterOptionNames = Object.keys({
   recentWrites: 0,
   replicaCommands: 0,
   shareCredentials: 0,
+  shareCertificate: 0,
   replacesUser: 0,
   isResendable: 0,
   previous: 0,

@@ -48,6 +48,7 @@ export class ClientConnection {
       inFlight: 'close',
       masterTimeoutMs: settings.waitMs,
       shareCredentials: settings.lendCredentials,
+      shareCertificate: settings.lendCredentials || settings.verifiesClients,
       scheduleDial: (dial, isSubscriber) => this.#scheduleDial(dial, isSubscriber),
       onReceived: () => this.#limitReplies(),
       onSent: (commands) => {
