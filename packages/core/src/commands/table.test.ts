@@ -30,6 +30,20 @@ test.each([
 });
 
 test.each([
+  ['ft.aliasadd', 'write', false],
+  ['ft.aliasupdate', 'write', false],
+  ['ft.aliasdel', 'write', false],
+  ['ft.dictadd', 'write', false],
+  ['ft.dictdel', 'write', false],
+  ['cf.compact', 'write', false],
+  ['ft.config', 'other', false],
+  ['ts.read', 'other', true],
+])('%s has the effect %s, even if a server flags it as readonly', (name, effect, isBlocking) => {
+  learnCommand(name, `*1\r\n*3\r\n$${name.length}\r\n${name}\r\n:2\r\n*1\r\n+readonly\r\n`);
+  expect(commandInfo(name.toUpperCase())).toMatchObject({ effect, isBlocking });
+});
+
+test.each([
   ["READONLY You can't write against a read only replica.", 'not-master'],
   [
     "EXECABORT Transaction discarded because of: READONLY You can't write against a read only replica.",

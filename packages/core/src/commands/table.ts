@@ -50,12 +50,24 @@ const corrections: Readonly<Record<string, Effect>> = {
   ...Object.fromEntries(split(`${stateful.scan} arscan xread`).map((name) => [name, 'none'])),
 };
 
+/** Module commands that some versions flag as `readonly`, although they change the server or block. */
+const moduleCommands: Readonly<Record<string, Effect>> = {
+  'cf.compact': 'write',
+  'ft.aliasadd': 'write',
+  'ft.aliasdel': 'write',
+  'ft.aliasupdate': 'write',
+  'ft.dictadd': 'write',
+  'ft.dictdel': 'write',
+  'ft.config': 'other',
+  'ts.read': 'other',
+};
+
 const kinds = new Map(
   Object.entries(stateful).flatMap(([kind, names]) =>
     split(names).map((name) => [name, kind as CommandKind]),
   ),
 );
-const blockingNames = new Set(split(blocking));
+const blockingNames = new Set([...split(blocking), 'ts.read']);
 
 /** Contains each name in lowercase and uppercase, so that most lookups need no case conversion. */
 const table = new Map<string, CommandInfo>();
@@ -67,6 +79,7 @@ for (const [effect, names] of Object.entries(lists)) {
   for (const name of split(names))
     add(name, corrections[name] ?? (effect as Effect), blockingNames.has(name));
 }
+for (const [name, effect] of Object.entries(moduleCommands)) add(name, effect, blockingNames.has(name));
 const maxTableSize = table.size + 4000;
 
 /** Looks a command up by its name, in any case. */
