@@ -36,7 +36,7 @@ interface Condition {
   select: number;
   /** Set by ioredis 6. */
   readonly protocol?: number;
-  readonly subscriber?: unknown;
+  readonly subscriber?: false | { channels(kind: 'subscribe'): readonly string[] };
 }
 
 /** The members of a client that the adapter uses. ioredis 5 and 6 and iovalkey all have them. */

@@ -3,7 +3,7 @@
 
 import type { FailoverStream, Resolver } from '@switchmaster/core';
 import { warnOfWait } from '@switchmaster/core/internal';
-import { emitReady, needsNewConnection, type Emit } from '../move-events.ts';
+import { emitReady, resubscribesOnReady, type Emit } from '../move-events.ts';
 import type { ClientOptions } from '../options.ts';
 import { clientWith } from '../patch.ts';
 
@@ -24,7 +24,7 @@ export function reportOutages(
   stream.on('move', endOutage).on('close', endOutage);
   stream.on('unavailable', (reason: Error) => {
     // This subscriber would have to reconnect for its `ready`, and would miss the messages that were held.
-    if (client && needsNewConnection(client)) return warnOfWait(resolver);
+    if (client && resubscribesOnReady(client)) return warnOfWait(resolver);
     stopWatching ??= watchRecovery(stream, resolver, options, () => {
       endOutage();
       emitReady(client, emit);
