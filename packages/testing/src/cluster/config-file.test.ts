@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { nodeConfigFile, sentinelConfigFile } from './config-file.ts';
+import { startCluster } from './start-cluster.ts';
 
 const listen = { host: '127.0.0.1', port: 20001 };
 const base = {
@@ -89,4 +90,29 @@ test('a sentinel', () => {
     'sentinel known-replica one 127.0.0.1 20002',
   ];
   expect(text.split('\n')).toEqual(expect.arrayContaining(expected));
+});
+
+const master = { ...base, replicaOf: undefined, replication: undefined };
+
+test('a path with a space stays one argument', () => {
+  const text = nodeConfigFile({ ...master, tls: { key: '/a b/key', cert: '/a b/cert', ca: '/a b/ca' } });
+  expect(text).toContain('tls-cert-file "/a b/cert"\ntls-key-file "/a b/key"\ntls-ca-cert-file "/a b/ca"\n');
+});
+
+test.each([{ users: ['user app on >secret\nport 1'] }, { extra: { masterauth: 'secret\nport 1' } }])(
+  'a line break in %j is refused without printing the value',
+  (change) => {
+    expect(() => nodeConfigFile({ ...master, ...change })).toThrow(
+      /^The directive "(user|masterauth)" contains a line break(?!.*secret)/,
+    );
+  },
+);
+
+test('servers get a password and a name with special characters unchanged', async () => {
+  const [name, password] = [`it's`, 'a"\\\u0085ü\r\nport 1'];
+  const options = { name, nodePassword: password, sentinelPassword: password, replicas: 1, sentinels: 1 };
+  await using cluster = await startCluster(options);
+  const node = await cluster.master();
+  expect(await node.command('CONFIG', 'GET', 'requirepass')).toEqual(['requirepass', password]);
+  expect(await cluster.sentinelHandles[0]?.command('SENTINEL', 'MASTER', name)).toContain(name);
 });

@@ -69,10 +69,10 @@ export function nodeConfigFile(config: NodeConfig): string {
     // After a diskless sync, the master buffers new writes until the replica's first ACK, up to a second later. A
     // failover in that second would lose them, whatever the client does.
     'repl-diskless-sync no',
-    `replica-announce-ip ${announce.host}`,
+    `replica-announce-ip ${argument(announce.host)}`,
     `replica-announce-port ${announce.port}`,
-    ...(replicaOf ? [`replicaof ${replicaOf.host} ${replicaOf.port}`] : []),
-    ...(replication?.username === undefined ? [] : [`masteruser ${replication.username}`]),
+    ...(replicaOf ? [`replicaof ${argument(replicaOf.host)} ${replicaOf.port}`] : []),
+    ...(replication?.username === undefined ? [] : [`masteruser ${argument(replication.username)}`]),
     ...(replication ? [`masterauth ${quote(replication.password)}`] : []),
     ...(tls ? ['tls-replication yes'] : []),
     ...extraLines(config.extra),
@@ -86,9 +86,9 @@ export function sentinelConfigFile(config: SentinelConfig): string {
     ...serverLines(config),
     `sentinel myid ${id}`,
     ...(isIP(announce.host) ? [] : ['sentinel resolve-hostnames yes', 'sentinel announce-hostnames yes']),
-    `sentinel announce-ip ${announce.host}`,
+    `sentinel announce-ip ${argument(announce.host)}`,
     `sentinel announce-port ${announce.port}`,
-    ...(sentinels?.username === undefined ? [] : [`sentinel sentinel-user ${sentinels.username}`]),
+    ...(sentinels?.username === undefined ? [] : [`sentinel sentinel-user ${argument(sentinels.username)}`]),
     ...(sentinels ? [`sentinel sentinel-pass ${quote(sentinels.password)}`] : []),
     ...(tls ? ['tls-replication yes'] : []),
     ...config.groups.flatMap((group) => groupLines(group, config)),
@@ -100,25 +100,32 @@ function groupLines(
   group: MonitoredGroup,
   { downAfterMs, failoverTimeoutMs, nodes }: SentinelConfig,
 ): string[] {
-  const { name, master, replicas, quorum, epoch } = group;
+  const { master, replicas, quorum, epoch } = group;
+  const name = argument(group.name);
   return [
-    `sentinel monitor ${name} ${master.host} ${master.port} ${quorum}`,
+    `sentinel monitor ${name} ${argument(master.host)} ${master.port} ${quorum}`,
     `sentinel down-after-milliseconds ${name} ${downAfterMs}`,
     `sentinel failover-timeout ${name} ${failoverTimeoutMs}`,
-    ...(nodes?.username === undefined ? [] : [`sentinel auth-user ${name} ${nodes.username}`]),
+    ...(nodes?.username === undefined ? [] : [`sentinel auth-user ${name} ${argument(nodes.username)}`]),
     ...(nodes ? [`sentinel auth-pass ${name} ${quote(nodes.password)}`] : []),
     `sentinel config-epoch ${name} ${epoch}`,
-    ...replicas.map(({ host, port }) => `sentinel known-replica ${name} ${host} ${port}`),
+    ...replicas.map(({ host, port }) => `sentinel known-replica ${name} ${argument(host)} ${port}`),
   ];
 }
 
 function serverLines({ listen, announce, source, password, users, tls }: ServerConfig): string[] {
   return [
     // A name such as `localhost` may resolve to IPv4 and IPv6. The dash makes the IPv6 address optional.
-    `bind ${listen.host}${isIP(announce.host) ? '' : ' -::1'}`,
+    `bind ${argument(listen.host)}${isIP(announce.host) ? '' : ' -::1'}`,
     ...(tls ? ['port 0', `tls-port ${listen.port}`, 'tls-auth-clients no'] : [`port ${listen.port}`]),
-    ...(tls ? [`tls-cert-file ${tls.cert}`, `tls-key-file ${tls.key}`, `tls-ca-cert-file ${tls.ca}`] : []),
-    ...(source === undefined ? [] : [`bind-source-addr ${source}`]),
+    ...(tls
+      ? [
+          `tls-cert-file ${argument(tls.cert)}`,
+          `tls-key-file ${argument(tls.key)}`,
+          `tls-ca-cert-file ${argument(tls.ca)}`,
+        ]
+      : []),
+    ...(source === undefined ? [] : [`bind-source-addr ${argument(source)}`]),
     'protected-mode no',
     ...(password === undefined ? [] : [`requirepass ${quote(password)}`]),
     ...users,
@@ -129,10 +136,26 @@ function extraLines(extra: Directives): string[] {
   return Object.entries(extra).map(([name, value]) => `${name} ${value}`);
 }
 
-function quote(text: string): string {
-  return `"${text.replace(/["\\]/g, '\\$&')}"`;
+/** A value as one argument, with quotes only if it needs them. */
+export function argument(text: string): string {
+  return /^[\w.:/@-]+$/.test(text) ? text : quote(text);
 }
 
+function quote(text: string): string {
+  return `"${text.replaceAll(/["\\]/g, '\\$&').replaceAll(/\p{Cc}/gu, hexEscapes)}"`;
+}
+
+function hexEscapes(text: string): string {
+  return Buffer.from(text).toString('hex').replaceAll(/../g, '\\x$&');
+}
+
+/** The users and the extra directives are in the syntax of the file, so they cannot be quoted. */
 function lines(all: readonly string[]): string {
-  return `${all.join('\n')}\n`;
+  const broken = all.find((line) => /[\n\r\0]/.test(line));
+  if (broken === undefined) return `${all.join('\n')}\n`;
+  // The rest of the line may contain a password.
+  const [directive] = broken.trim().split(/\s/);
+  throw new Error(
+    `The directive "${directive}" contains a line break or a null byte. Put the value in double quotes, and escape that character, as in "a\\nb".`,
+  );
 }

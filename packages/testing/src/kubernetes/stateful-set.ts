@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { argument } from '../cluster/config-file.ts';
 import { eventually } from '../eventually.ts';
 import { serverBinary } from '../process/server-binary.ts';
 import type { Address } from '../wire/address.ts';
@@ -151,13 +152,13 @@ async function command(pod: Pod, port: number, ...args: readonly string[]): Prom
 }
 
 function nodeConfig(volume: string, host: string, master: string): string {
-  return `dir ${JSON.stringify(volume)}
+  return `dir ${argument(volume)}
 protected-mode no
 appendonly yes
 appendfsync no
 repl-diskless-sync no
-replica-announce-ip ${host}
-${master === host ? '' : `replicaof ${master} ${nodePort}`}
+replica-announce-ip ${argument(host)}
+${master === host ? '' : `replicaof ${argument(master)} ${nodePort}`}
 `;
 }
 
@@ -166,8 +167,8 @@ function sentinelConfig(host: string, name: string, master: string): string {
 protected-mode no
 sentinel resolve-hostnames yes
 sentinel announce-hostnames yes
-sentinel announce-ip ${host}
-sentinel monitor ${name} ${master} ${nodePort} 2
+sentinel announce-ip ${argument(host)}
+sentinel monitor ${name} ${argument(master)} ${nodePort} 2
 sentinel down-after-milliseconds ${name} 5000
 sentinel failover-timeout ${name} 10000
 `;
