@@ -1,5 +1,6 @@
 import { formatAddress } from '@switchmaster/core';
 import { clientRows } from '../../servers/replies.ts';
+import { quote } from '../../terminal/quote.ts';
 import { requestFailover, unfinishedFailover } from './failover.ts';
 import { awaitReadiness } from './readiness.ts';
 import type { DrillContext, DrillTarget } from './target.ts';
@@ -26,7 +27,7 @@ export const faults: Readonly<Record<FaultName, Fault>> = {
   failover: {
     title: 'failing over, and waiting for the old master to become a replica',
     describe: ({ name, master }) =>
-      `runs SENTINEL FAILOVER ${name}, which replaces ${formatAddress(master)} with a replica. Any client that keeps ` +
+      `runs SENTINEL FAILOVER ${quote(name, 'redis-cli')}, which replaces ${formatAddress(master)} with a replica. Any client that keeps ` +
       'writing to the old master during the next ten seconds loses those writes, including your applications',
     prepare: awaitReadiness,
     inject: requestFailover,

@@ -5,6 +5,7 @@ import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts
 import { demoteAndKillClients, rewriteConfig } from '../../servers/reconfigure.ts';
 import { temporaryDownAfterMs } from '../../temporary-settings/encoding.ts';
 import { type Fix, settingNames } from '../../temporary-settings/fixes.ts';
+import { quote } from '../../terminal/quote.ts';
 
 /** The write pause of a demotion expires after this time, in case this process cannot lift it. */
 const pauseMs = 3000;
@@ -43,7 +44,7 @@ export async function applyFix(servers: Servers, name: string, fix: Fix): Promis
     case 'down-after': {
       if (fix.original === undefined)
         throw new Error(
-          `the original value is unknown. Set it with SENTINEL SET ${name} down-after-milliseconds <ms>`,
+          `the original value is unknown. Set it with SENTINEL SET ${quote(name, 'redis-cli')} down-after-milliseconds <ms>`,
         );
       if (fix.current === temporaryDownAfterMs) return await setDownAfter(connection, name, fix.original);
       // Any other value is left over from a pause or from the guard. Repair runs only while the master is up.

@@ -2,6 +2,7 @@ import { addressKey, formatAddress, type NodeAddress, sameAddress } from '@switc
 import { list } from '../../terminal/format.ts';
 import { isProcessDown } from '../../snapshot/master-state.ts';
 import { isLoading, isQueryable, type NodeSnapshot, type Snapshot } from '../../snapshot/snapshot.ts';
+import { quote } from '../../terminal/quote.ts';
 
 /**
  * Warnings for a manual failover to `newMaster`. Sentinels demote only nodes that they know, so an old master that they
@@ -28,7 +29,7 @@ export function oldMasterWarnings(
   const maybeRunning = [...nodeAddresses, ...sentinelAddresses].filter(
     (one) => !stopped.some(({ address }) => sameAddress(address, one)),
   );
-  const addReplicaOf = `add "replicaof ${newMaster.host} ${newMaster.port}" to the config file, or an old master returns as a second master.`;
+  const addReplicaOf = `add "replicaof ${quote(newMaster.host, 'config')} ${newMaster.port}" to the config file, or an old master returns as a second master.`;
   const deleteLines =
     'delete all lines about this master from sentinel.conf, or the other sentinels switch back to the old master.';
   return {

@@ -8,6 +8,7 @@ import {
   replicasOf,
 } from '../../snapshot/snapshot.ts';
 import { list } from '../../terminal/format.ts';
+import { quote } from '../../terminal/quote.ts';
 
 export const clientUsers: Rule = {
   name: 'client-users',
@@ -51,7 +52,7 @@ function finding(
     severity,
     what: `Clients log in to the master as '${user}', but that user ${what} at ${addresses}.`,
     why: 'ACL users are not replicated. After a failover, these clients may get WRONGPASS or NOPERM.',
-    todo: `Copy the rules of "user ${user}" from ACL LIST on the master. Run ACL SETUSER ${user} reset with those rules at ${addresses}, then ACL SAVE or CONFIG REWRITE.`,
+    todo: `Copy the rules of "user ${user}" from ACL LIST on the master. Run ACL SETUSER ${quote(user, 'redis-cli')} reset with those rules at ${addresses}, then ACL SAVE or CONFIG REWRITE.`,
     about: addressesOf(nodes),
   };
 }

@@ -13,6 +13,7 @@ import {
   monitoringSentinels,
 } from '../../snapshot/snapshot.ts';
 import { groupBy, list, plural } from '../../terminal/format.ts';
+import { quote } from '../../terminal/quote.ts';
 
 export const falseAlarm: Rule = {
   name: 'false-alarm',
@@ -57,7 +58,7 @@ function describe(
   const master = masterOf(snapshot);
   const isMajority = reporters.length > monitoringSentinels(snapshot).length / 2;
   const requiresAuth = snapshot.nodes.some(({ allowsAnonymous }) => allowsAnonymous === false);
-  const credentials = `SENTINEL SET ${snapshot.name} auth-pass <password> (also set auth-user if the sentinels do not log in as the default user)`;
+  const credentials = `SENTINEL SET ${quote(snapshot.name, 'redis-cli')} auth-pass <password> (also set auth-user if the sentinels do not log in as the default user)`;
   return [
     {
       severity: isMajority && nodes.some((node) => node === master) ? 'problem' : 'warning',
