@@ -135,7 +135,7 @@ describe.each([
     {
       command: 'drill',
       prepare: denyFailoverOnOthers,
-      act: () => run('drill', '--yes', '--rate', '20'),
+      act: () => run('drill', '--fault', 'failover', '--yes', '--rate', '20'),
       master: 1,
     },
   ])(

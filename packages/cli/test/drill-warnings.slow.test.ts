@@ -21,7 +21,14 @@ test('a drill warns of a second address before it starts, and of a full synchron
     await node.command('CONFIG', 'SET', 'repl-diskless-sync-delay', 600);
   }
 
-  const { exitCode, stderr } = await cli(['drill', '--yes', longTimeoutFlag, ...flagsOf(cluster)]);
+  const { exitCode, stderr } = await cli([
+    'drill',
+    '--fault',
+    'failover',
+    '--yes',
+    longTimeoutFlag,
+    ...flagsOf(cluster),
+  ]);
   expect(exitCode).toBe(0);
   expect(stderr).toMatch(/Warning: .* they will list it twice.*\nwriting\n/s);
   expect(stderr).toContain(`Warning: a full synchronization of 127.0.0.1:${master.port} is still running`);

@@ -25,7 +25,7 @@ describe('a drill', () => {
   afterAll(() => cluster.stop());
 
   const drill = (...flags: readonly string[]): ReturnType<typeof cli> =>
-    cli(['drill', '--yes', '--json', ...flagsOf(cluster), ...flags]);
+    cli(['drill', '--fault', 'failover', '--yes', '--json', ...flagsOf(cluster), ...flags]);
 
   /** Only the key that existed before the drill is left. */
   async function expectClean(): Promise<void> {
@@ -34,7 +34,15 @@ describe('a drill', () => {
   }
 
   test('requires --yes without a terminal, before it connects', async () => {
-    const { exitCode, stderr } = await cli(['drill', '--name', 'm', '--sentinel', '127.0.0.1:1']);
+    const { exitCode, stderr } = await cli([
+      'drill',
+      '--fault',
+      'pause',
+      '--name',
+      'm',
+      '--sentinel',
+      '127.0.0.1:1',
+    ]);
     expect(exitCode).toBe(2);
     expect(stderr).toContain('Pass --yes');
   });
@@ -86,7 +94,9 @@ describe('a drill', () => {
 
   test('cleans up after Ctrl-C', async () => {
     const abort = new AbortController();
-    const running = cli(['drill', '--yes', ...flagsOf(cluster)], { signal: abort.signal });
+    const running = cli(['drill', '--fault', 'failover', '--yes', ...flagsOf(cluster)], {
+      signal: abort.signal,
+    });
     const master = await cluster.master();
     await eventually(async () => expect(await master.command('DBSIZE')).toBeGreaterThan(20));
     abort.abort();
@@ -109,8 +119,17 @@ describe('a drill', () => {
     });
     expect(ours.exitCode).toBe(0);
 
-    const theirs = await cli(['drill', '--yes', '--client', 'ioredis', ...flagsOf(cluster)]);
-    expect(theirs.stdout).toMatch(/lost +[\d,]*[1-9][\d,]* {2}acknowledged, but missing on the master/);
+    const theirs = await cli([
+      'drill',
+      '--fault',
+      'failover',
+      '--yes',
+      '--client',
+      'ioredis',
+      ...flagsOf(cluster),
+    ]);
+    expect(theirs.stdout).toMatch(/lost +[\d,]*[1-9][\d,]* {2}acknowledged to the drill, but missing/);
+    expect(theirs.stdout).toContain('Other clients may have lost writes');
     expect(theirs.exitCode).toBe(1);
     await expectClean();
   });

@@ -128,7 +128,7 @@ test(
 
     await awaitMarkedDown(cluster);
     using _ = await open(await cluster.master(), connections);
-    expect(JSON.parse(await succeed('drill', '--yes', '--json'))).toMatchObject({
+    expect(JSON.parse(await succeed('drill', '--fault', 'failover', '--yes', '--json'))).toMatchObject({
       fault: 'failover',
       lost: 0,
     });

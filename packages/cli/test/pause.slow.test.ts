@@ -157,7 +157,7 @@ describe('pausing the sentinels', () => {
     await run('pause');
     const notice = 'The sentinels are paused: they wait 30 min';
     expect((await run('switchover', '--dry-run', '--to', '127.0.0.1:1')).stderr).toContain(notice);
-    expect(await run('drill', '--yes')).toMatchObject({
+    expect(await run('drill', '--fault', 'failover', '--yes')).toMatchObject({
       exitCode: 2,
       stderr: expect.stringContaining(notice) as string,
     });

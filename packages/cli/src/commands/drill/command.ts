@@ -36,8 +36,8 @@ const stepTimeoutMs = 60_000;
 
 const epilogue = `
 Examples:
-  switchmaster drill --sentinel s1:26379 --name mymaster
-  switchmaster drill --client ioredis \\
+  switchmaster drill --fault failover --sentinel s1:26379 --name mymaster
+  switchmaster drill --fault failover --client ioredis \\
     --client-options '{"failoverDetector":true}'
   switchmaster drill --fault kill-connection --yes --json
 
@@ -52,7 +52,12 @@ export function registerDrill(program: Command, context: Context): void {
     .command('drill')
     .description('measure lost writes and downtime in a test failover')
     .addOption(
-      new Option('-f, --fault <fault>', 'the fault to inject').choices(faultNames).default('failover'),
+      new Option(
+        '-f, --fault <fault>',
+        'the fault to inject (required). In a failover, other clients can lose writes',
+      )
+        .choices(faultNames)
+        .makeOptionMandatory(),
     )
     .addOption(new Option('--client <client>', 'the client that writes').choices(clientNames).default('core'))
     .option('--client-options <json>', 'extra options for that client', parseJsonObject, {})

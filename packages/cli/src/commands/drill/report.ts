@@ -1,5 +1,5 @@
 import { formatAddress, type LossEvent } from '@switchmaster/core';
-import type { Output } from '../../terminal/output.ts';
+import type { Colors, Output } from '../../terminal/output.ts';
 import { bulletList } from '../../terminal/wrap.ts';
 import type { ClientName } from './clients/index.ts';
 import type { DrillResult } from './drill.ts';
@@ -30,7 +30,7 @@ export function drillReport(
   loss: LossEvent | undefined,
 ): DrillReport {
   const { acked, lost, failed, hung, longestGapMs, errors, reason } = stats;
-  const leftBehind = loss && { leftBehindBytes: loss.bytes ?? null };
+  const leftBehind = (fault === 'failover' || loss) && { leftBehindBytes: provenBytes(loss) };
   return {
     fault,
     client,
@@ -43,6 +43,11 @@ export function drillReport(
     ...leftBehind,
     reason,
   };
+}
+
+/** Until it is demoted, the old master can still accept writes, so only the final event proves that there were none. */
+function provenBytes(loss: LossEvent | undefined): number | null {
+  return loss?.bytes === undefined || (loss.bytes === 0 && !loss.final) ? null : loss.bytes;
 }
 
 export function hasFailed({ lost, hung, reason }: DrillReport): boolean {
@@ -78,12 +83,21 @@ export function render(report: DrillReport, { colors }: Output): string {
       : `${bad(bytes)}  bytes from any client that only the old master has`;
   return [
     `acknowledged ${count(acknowledged)}`,
-    `lost         ${bad(lost)}  acknowledged, but missing on the master`,
+    `lost         ${bad(lost)}  acknowledged to the drill, but missing on the master`,
     `failed       ${bad(failed)}  rejected by the client`,
     `hung         ${bad(hung)}  never got a reply`,
     `outage       ${count(longestGapMs)}  ms, the longest time without an acknowledgement`,
     ...(leftBehindBytes === undefined ? [] : [`left behind  ${leftBehind(leftBehindBytes)}`]),
     ...errors.map((error) => colors.dim(`             ${error}`)),
+    ...(leftBehindBytes === undefined ? [] : [otherClients(leftBehindBytes, colors)]),
     ...(reason === undefined ? [] : [colors.red(`Failed: ${reason}. Run "switchmaster doctor".`)]),
   ].join('\n');
+}
+
+function otherClients(leftBehindBytes: number | null, colors: Colors): string {
+  if (leftBehindBytes === 0) return 'Other clients have lost no writes.';
+  const cause = leftBehindBytes === null ? 'may have accepted' : 'accepted';
+  return colors.red(
+    `Other clients may have lost writes: the old master ${cause} writes that the new master lacks.`,
+  );
 }
