@@ -39,7 +39,8 @@ export class ClientHost {
   async connect(specs: Readonly<Record<string, string>>, deployment: Deployment): Promise<void> {
     for (const [label, name] of Object.entries(specs)) {
       const { startProxy, connect } = clientSpec(name);
-      const proxy = startProxy && (this.#proxy ??= await startOurProxy(deployment));
+      const proxy =
+        startProxy && (this.#proxy ??= await startOurProxy(deployment, environmentOf(deployment)));
       this.#clients.set(
         label,
         await connect({ ...deployment, address: proxy?.address ?? deployment.address }),
@@ -111,4 +112,16 @@ export class ClientHost {
     await expectNoLeaks(this.#handles).catch((error: unknown) => this.#errors.push(String(error)));
     return this.#errors;
   }
+}
+
+function environmentOf({ access }: Deployment): NodeJS.ProcessEnv | undefined {
+  return (
+    access && {
+      ...process.env,
+      SWITCHMASTER_NODE_USERNAME: access.node.username,
+      SWITCHMASTER_NODE_PASSWORD: access.node.password,
+      SWITCHMASTER_SENTINEL_USERNAME: access.sentinel.username,
+      SWITCHMASTER_SENTINEL_PASSWORD: access.sentinel.password,
+    }
+  );
 }

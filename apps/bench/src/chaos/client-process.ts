@@ -16,15 +16,24 @@ export class ClientProcess extends RemoteProcess<ClientHost> {
   /** @param specs The name of a client spec for each label. */
   async connect(
     specs: Readonly<Record<string, string>>,
-    { name, sentinels, address }: Deployment,
+    { name, sentinels, address, access }: Deployment,
   ): Promise<void> {
     const { host, port } = address;
-    await this.call('connect', specs, { name, sentinels, address: { host, port } });
+    await this.call('connect', specs, {
+      name,
+      sentinels,
+      address: { host, port },
+      ...(access && { access }),
+    });
   }
 
   /** Looks up the acknowledged writes of the current round on the master. */
-  verify({ host, port }: Address): Promise<ClientStats[]> {
-    return this.call('verify', { host, port }, performance.timeOrigin);
+  verify({ host, port }: Address, password?: string): Promise<ClientStats[]> {
+    return this.call(
+      'verify',
+      { host, port, ...(password && { username: 'default', password }) },
+      performance.timeOrigin,
+    );
   }
 
   /** Stalls the clients now. Resolves when the stall is over. */

@@ -6,7 +6,7 @@ import { listOption, parseCommandLine } from '../util/options.ts';
 import type { ClientStats } from './client-host.ts';
 import { ClientProcess } from './client-process.ts';
 import * as manifest from './manifest-scenarios.ts';
-import { ManifestSet } from './manifest-set.ts';
+import { login, ManifestSet } from './manifest-set.ts';
 
 type StatefulSet = RedisStatefulSet | ManifestSet;
 
@@ -16,6 +16,8 @@ interface Scenario<Pods extends StatefulSet> {
   readonly isPlanned: boolean;
   /** How far the DNS of the manifest's pods and of the application is behind. Default: only the application's is. */
   readonly dnsCacheMs?: number;
+  /** The manifest that the first pods are created from. Default: the shipped one. */
+  readonly firstManifest?: () => string;
 }
 
 /** How far the application's DNS is behind. This is the default TTL of CoreDNS' Kubernetes plugin. */
@@ -53,6 +55,11 @@ const manifestScenarios: Readonly<Record<string, Scenario<ManifestSet>>> = {
   'manifest-hook': { isPlanned: true, run: manifest.drain },
   'aborted-failover': { isPlanned: true, run: manifest.drainWithAbortedFailover },
   'manifest-update': { isPlanned: true, run: manifest.updateWithSlowSync },
+  'manifest-password': {
+    isPlanned: true,
+    firstManifest: manifest.manifestWithoutPassword,
+    run: manifest.addPassword,
+  },
   'cached-dns-update': { isPlanned: true, dnsCacheMs: 30_000, run: manifest.rollingUpdate },
   'cached-dns-second-update': { isPlanned: true, dnsCacheMs: 30_000, run: manifest.updateAfterFailover },
   'manifest-cold-start': { isPlanned: false, run: manifest.crashAndColdStart },
@@ -90,7 +97,11 @@ for (const name of options.scenario) {
   if (ofManifest)
     record(
       ofManifest,
-      await runScenario(name, ofManifest, ManifestSet.start(network, ofManifest.dnsCacheMs)),
+      await runScenario(
+        name,
+        ofManifest,
+        ManifestSet.start(network, ofManifest.dnsCacheMs, ofManifest.firstManifest?.()),
+      ),
     );
 }
 process.stdout.write(formatTable());
@@ -112,7 +123,8 @@ async function runScenario<Pods extends StatefulSet>(
 ): Promise<ClientStats[]> {
   await using set = await starting;
   const app = await network.createPod(`${name}-app`, { dnsLagMs: dnsCacheMs });
-  const deployment = { name: set.name, sentinels: [set.service], address: await set.master() };
+  const access = { node: login, sentinel: login };
+  const deployment = { name: set.name, sentinels: [set.service], address: await set.master(), access };
   // One process per client, so that one client cannot stall another.
   const processes = Object.entries(clients).map(([label, spec]) => ({
     specs: { [label]: spec },
@@ -129,7 +141,7 @@ async function runScenario<Pods extends StatefulSet>(
     // A client that does not recover within this call's 30 s shows up with hung writes.
     await forEach((child) => child.call('more', 5 * writesPerSecond).catch(() => {}));
     await forEach((child) => child.call('stop', 2000));
-    return (await forEach((child) => child.verify(master))).flat();
+    return (await forEach((child) => child.verify(master, login.password))).flat();
   } finally {
     await forEach((child) => child[Symbol.asyncDispose]());
   }

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ManifestSet, ordinals } from './manifest-set.ts';
+import { login, type ManifestSet, ordinals, shippedManifest } from './manifest-set.ts';
 
 /** Long enough for the sentinels to replace a missing master, if a replica is running. */
 const failoverMs = 12_000;
@@ -34,6 +36,31 @@ export async function rollingUpdate(set: ManifestSet): Promise<void> {
     await set.stopPod(n, 'terminate');
     await set.startPod(n);
     assert.match(await set.send(n, 'redis', 'ROLE'), /connected/);
+  }
+}
+
+/** The last manifest whose pods ran as root, without a password. */
+export function manifestWithoutPassword(): string {
+  const options = { cwd: import.meta.dirname, encoding: 'utf8' } as const;
+  return execFileSync('git', ['show', '1cfa6d26:docs/kubernetes/redis.yaml'], options);
+}
+
+/** Updates pods of {@link manifestWithoutPassword} with the steps in docs/kubernetes.md. */
+export async function addPassword(set: ManifestSet): Promise<void> {
+  const page = readFileSync(new URL('../../../../docs/kubernetes.md', import.meta.url), 'utf8');
+  const [steps] = /secret\(\) \{.*?done/s.exec(page) ?? assert.fail('The steps are missing.');
+  const secret = Buffer.from(login.password).toString('base64');
+  const kubectl = `kubectl() { case $1 in get) echo ${secret} ;; *) to=$3; shift 7; redis-cli -h $to.redis "$@" ;; esac; }`;
+  await writeAndReplicate(set);
+  assert.match(await set.exec(0, 'redis', `${kubectl}\n${steps}`), /^(OK\n){12}$/);
+  set.apply(shippedManifest);
+  await rollingUpdate(set);
+  await expectWrite(set);
+  for (const n of ordinals) {
+    for (const port of [6379, 26_379])
+      assert.match(await set.exec(n, 'redis', `unset REDISCLI_AUTH; redis-cli -p ${port} PING`), /NOAUTH/);
+    assert.equal(await set.exec(n, 'redis', 'find .. -path "../*/*" ! -user 999'), '');
+    await set.waitFor(n, 'sentinel', 'SENTINEL CKQUORUM mymaster', /OK 3/);
   }
 }
 
