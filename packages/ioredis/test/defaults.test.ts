@@ -21,9 +21,8 @@ afterAll(() => resolver.close().then(() => cluster.stop()));
 
 /** The reply to each call, or the code of its error. */
 function outcomesOf(calls: readonly Promise<unknown>[]): Promise<unknown[]> {
-  return Promise.all(
-    calls.map((call) => call.catch(({ code, message }: NodeJS.ErrnoException) => code ?? message)),
-  );
+  const codeOf = (error: unknown): string => (error as { code?: string }).code ?? (error as Error).message;
+  return Promise.all(calls.map((call) => call.catch(codeOf)));
 }
 
 /** Lets the master run the commands of `send`, and closes the connection before the client has read a reply. */

@@ -45,9 +45,8 @@ test.each(['import', 'preload hook'] as const)('%s: `isReady` stays true in an o
   await using master = await startFakeNode();
   await using sentinel = await startFakeSentinel({ master });
   const sentinelRootNodes = [{ host: sentinel.host, port: sentinel.port }];
-  const client = creators(redis)
-    [kind]({ name: 'mymaster', sentinelRootNodes })
-    .on('error', () => {});
+  const create = creators(redis)[kind];
+  const client = create({ name: 'mymaster', sentinelRootNodes }).on('error', () => {});
   onTestFinished(() => client.destroy());
   const connected = client.connect();
   expect(client.isReady).toBe(false);
@@ -69,9 +68,8 @@ test("the hook takes its timeout from the environment, and not from the applicat
   const sentinelRootNodes = [{ host: sentinel.host, port: sentinel.port }];
   const options = { name: 'mymaster', sentinelRootNodes, maxCommandRediscovers: 0 };
   expect(optionsForHook({ ...options, commandTimeoutMs: 15_000 }).commandTimeoutMs).toBe(123);
-  const client = creators(redis)
-    ['preload hook'](options)
-    .on('error', () => {});
+  const create = creators(redis)['preload hook'];
+  const client = create(options).on('error', () => {});
   onTestFinished(() => client.destroy());
   await expect(client.connect()).rejects.toThrow(/ 123 ms.*`SWITCHMASTER_TIMEOUT_MS`/);
 });
