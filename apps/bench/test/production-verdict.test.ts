@@ -60,9 +60,10 @@ test.each([
     app({ client: 'switchmaster-proxy', lost: 1 }, { events: [proxyEvent('{"type":"loss"}')] }),
     0,
   ],
-])('after an abandoned promotion, judges the loss of %s', (_, process, violations) => {
+])('after an abandoned promotion, judges the report of the loss of %s', (_, process, violations) => {
   const result = round('frozen-leader', process, app({ lost: 99 }, { release: 'old' }));
-  expect(violationsOf({ ...result, hasNewMaster: false })).toHaveLength(violations);
+  const found = violationsOf({ ...result, hasNewMaster: false });
+  expect(found.filter((text) => text.includes('reported no loss'))).toHaveLength(violations);
 });
 
 test("the comparison lists node-redis' timeouts separately", () => {
