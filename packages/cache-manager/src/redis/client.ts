@@ -1,4 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
+import { isConnectedBrand } from '@switchmaster/core/internal';
 import { listen, type ConnectionListener } from './client-events.ts';
 
 /** The members that the store uses of an ioredis 5 or 6 client, or an iovalkey client. */
@@ -101,7 +102,7 @@ function nodeRedisConnection(client: NodeRedisClient): Connection {
   return {
     client,
     get isReady() {
-      return client.isReady;
+      return (client as { [isConnectedBrand]?: boolean })[isConnectedBrand] ?? client.isReady;
     },
     get hasEnded() {
       return !client.isOpen;
