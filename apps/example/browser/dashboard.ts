@@ -36,6 +36,24 @@ export class Dashboard {
     return await verdict.locator('.headline').innerText();
   }
 
+  /** The text of the result and of the phases. */
+  async account(): Promise<string> {
+    return await this.#page.locator('.verdict').innerText();
+  }
+
+  /** The times of the phases that have happened, in the order in which they are drawn. */
+  async phaseTimes(): Promise<number[]> {
+    const times = await this.#page.locator('#phases .seen b').allInnerTexts();
+    return times.map((time) => Number(time.replaceAll(/\D/g, '')));
+  }
+
+  /** The position and size of each fault's button in the window. */
+  async buttonBoxes(): Promise<unknown> {
+    return await this.#page.evaluate(
+      `[...document.querySelectorAll('[data-fault]')].map((button) => button.getBoundingClientRect().toJSON())`,
+    );
+  }
+
   /** Resolves when all other nodes replicate from the master. */
   async waitForReplicas(): Promise<void> {
     const nodes = await this.#page.locator('[data-node]').count();

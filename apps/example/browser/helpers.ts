@@ -62,6 +62,13 @@ export async function horizontalOverflow(page: Page): Promise<number> {
   return await page.evaluate<number>('document.documentElement.scrollWidth - window.innerWidth');
 }
 
+/** By how many pixels the table of the lanes is wider than the content of its card. */
+export async function tableOverflow(page: Page): Promise<number> {
+  return await page.locator('#lanes').evaluate((host: { scrollWidth: number; clientWidth: number }) => {
+    return host.scrollWidth - host.clientWidth;
+  });
+}
+
 /** Saves a screenshot for the README when run with `--screenshots`. */
 export async function screenshot(page: Page, name: string): Promise<void> {
   if (!process.env['SCREENSHOTS']) return;

@@ -1,4 +1,5 @@
 import type {
+  Fault,
   FaultReport,
   LaneState,
   Phase,
@@ -7,54 +8,58 @@ import type {
   Snapshot,
   Topology,
   Totals,
+  Verdict,
+  VerdictMessage,
 } from '../src/page/messages.ts';
 import { expect, test } from 'vitest';
 import { applyMessage, createModel, latestFailover, limits, type Model } from '../client/model.ts';
 import { type Mark, placeLabels } from '../client/label-layout.ts';
 import { overloadOf } from '../client/overload.ts';
+import { stepsOf } from '../client/phase-steps.ts';
 import { holds, lostWrites, throughput, within } from '../client/plot-data.ts';
 import { describeVerdict, type VerdictText } from '../client/verdict-text.ts';
 
 const [a, b] = ['127.0.0.1:1', '127.0.0.1:2'];
 const none: Totals = { acknowledged: 0, failed: 0, hung: 0, lost: 0, unverified: 0, longestGapMs: 0 };
 
-test('the verdict is final once the cluster has settled and all earlier writes are verified', () => {
-  let model = createModel(snapshot());
-  expect(model.verdict.state).toBe('idle');
-  model = applyMessage(model, report('begun'));
-  model = applyMessage(model, { type: 'topology', topology: topology(b, false) });
-  model = applyMessage(model, report('done'));
-  model = applyMessage(model, samples(1, { acknowledged: 90, unverified: 60 }));
-  expect(model.verdict.state).toBe('failing-over');
-  model = applyMessage(model, { type: 'topology', topology: topology(b, true) });
-  expect(model.verdict.state).toBe('checking');
-  model = applyMessage(model, samples(2, { acknowledged: 120, unverified: 31 }));
-  expect(model.verdict.state).toBe('checking');
-  model = applyMessage(model, samples(3, { acknowledged: 130, unverified: 40, lost: 1 }));
-  expect(model.verdict.state).toBe('final');
-  expect(describeVerdict(model.verdict)).toMatchObject({
-    tone: 'bad',
-    headline: 'Planned failover: 1 of 1 switchmaster lanes lost writes. The new master is :2.',
-  });
-});
-
-test('a final verdict changes only if more writes are lost', () => {
-  const model = [
-    report('begun'),
-    report('done'),
-    { type: 'topology', topology: topology(b, true) } as const,
-    samples(1, { acknowledged: 1000, lost: 1000 }),
-  ].reduce(applyMessage, createModel(snapshot()));
-  expect(model.verdict.state).toBe('final');
-  expect(applyMessage(model, samples(2, { acknowledged: 2000, lost: 1000 })).verdict).toBe(model.verdict);
-  const { verdict } = applyMessage(model, samples(2, { acknowledged: 2000, lost: 1940 }));
-  expect(describeVerdict(verdict).rows?.[0]?.[1]).toBe(1940);
+test.each<{ verdict: Verdict; text: string }>([
+  {
+    verdict: { state: 'failing-over', fault: fault() },
+    text: 'Kill: in progress Clients are waiting for the new master.',
+  },
+  {
+    verdict: { state: 'failing-over', fault: fault({ movedMs: 210, repaired: true }) },
+    text: 'Clients moved after 210 ms. Verifying writes…',
+  },
+  {
+    verdict: { state: 'failing-over', fault: fault({ repaired: true }) },
+    text: 'The master is back. Verifying writes…',
+  },
+  {
+    verdict: { state: 'failing-over', fault: fault({ targetsMaster: false }) },
+    text: 'Clients keep writing. Verifying writes…',
+  },
+  {
+    verdict: { state: 'final', fault: fault(), master: b, lanes: [lane()] },
+    text: 'Kill: no writes lost with switchmaster. The new master is :2.',
+  },
+  {
+    verdict: { state: 'final', fault: fault({ repaired: true }), master: a, lanes: [lane()] },
+    text: 'Kill: no writes lost with switchmaster. The master has not changed.',
+  },
+  {
+    verdict: { state: 'refused', fault: fault({ report: { ...report('failed'), reason: 'No replica.' } }) },
+    text: 'Kill: not possible No replica.',
+  },
+])('a page that is opened late says: $text', ({ verdict, text }) => {
+  const { headline, details } = describeVerdict(createModel({ ...snapshot(), verdict }).verdict);
+  expect([headline, ...details].join(' ')).toContain(text);
 });
 
 test('an overloaded machine is reported instead of a healthy cluster, and beside a result', () => {
   const textOf = (model: Model): VerdictText => describeVerdict(model.verdict, overloadOf(model));
   const calm = createModel({ ...snapshot(), topology: { ...topology(a, true), configEpoch: 0 } });
-  const stalled = applyMessage(calm, { ...samples(1000, {}), intervalMs: 900 });
+  const stalled = applyMessage(calm, { ...samples(1000, {}), stalled: true });
   expect(textOf(applyMessage(calm, samples(1000, {}))).headline).toContain('healthy');
   expect(textOf(stalled).headline).toContain('overloaded');
   expect(textOf(applyMessage(stalled, samples(40_000, {}))).headline).toContain('healthy');
@@ -62,10 +67,8 @@ test('an overloaded machine is reported instead of a healthy cluster, and beside
   const failedOver = applyMessage(calm, { type: 'topology', topology: topology(b, true) });
   expect(textOf(failedOver).details[0]).toContain('no fault was injected');
 
-  const faulted = applyMessage(failedOver, report('begun'));
-  expect(overloadOf(faulted)).toBeUndefined();
-  const late = { ...samples(faulted.at + 1000, {}), intervalMs: 900 };
-  expect(textOf(applyMessage(faulted, late)).details[0]).toContain('overloaded');
+  expect(overloadOf(applyMessage(stalled, failingOver()))).toBeUndefined();
+  expect(textOf(applyMessage(calm, failingOver({ stalled: true }))).details[0]).toContain('overloaded');
 });
 
 test('the verdict compares each baseline with the switchmaster lane of the same library, never with a sum', () => {
@@ -95,8 +98,7 @@ test('the verdict compares each baseline with the switchmaster lane of the same 
       { lost: 6, longestGapMs: 4100 },
     ),
   ];
-  const fault = { report: report('done'), begunAt: 0, title: 'Kill', causesFailover: true, repaired: false };
-  expect(describeVerdict({ state: 'final', fault, to: b, lanes })).toEqual({
+  expect(describeVerdict({ state: 'final', fault: fault(), master: b, lanes })).toEqual({
     tone: 'bad',
     headline: 'Kill: 3 of 5 switchmaster lanes lost writes. The new master is :2.',
     details: [],
@@ -111,25 +113,36 @@ test('the verdict compares each baseline with the switchmaster lane of the same 
   });
 });
 
-test('there is no verdict while the lanes are still on the failed node', () => {
-  const begun = applyMessage(createModel(snapshot()), report('begun'));
-  expect(applyMessage(begun, report('done')).verdict.state).toBe('failing-over');
-});
-
-test('reports the move as soon as it happens', () => {
-  let model = applyMessage(createModel(snapshot()), report('begun', 100));
-  expect(describeVerdict(model.verdict).headline).toBe('Planned failover: in progress');
-  model = applyMessage(model, phase('elected', 130));
-  model = applyMessage(model, phase('moved', 310));
-  expect(describeVerdict(model.verdict).headline).toBe('Clients moved after 210 ms. Verifying writes…');
-});
-
 test('a fault does not show the phases of the failover before it', () => {
   const before = applyMessage(createModel(snapshot()), phase('moved', 10));
   expect(latestFailover(before)).toHaveLength(1);
-  const begun = applyMessage(before, { ...report('begun', 100), fault: 'stop-sentinel', targets: ['s3'] });
-  expect(latestFailover(begun)).toEqual([]);
-  expect(describeVerdict(begun.verdict).headline).toBe('Clients keep writing. Verifying writes…');
+  expect(latestFailover(applyMessage(before, failingOver({ begunAt: 100 })))).toEqual([]);
+});
+
+test.each<{ title: string; seen: Partial<Record<Phase, number>>; drawn: string }>([
+  {
+    title: 'before a failover',
+    seen: {},
+    drawn: '(down) (elected) (hold) (promoted) (announced) (moved) (demoted)',
+  },
+  {
+    title: 'with the promotion reported late',
+    seen: { elected: 1, hold: 2, moved: 9, announced: 9, promoted: 3 },
+    drawn: '(down) elected hold promoted announced moved (demoted)',
+  },
+  {
+    title: 'with a hold before the election, and a move before the announcement',
+    seen: { down: 1, elected: 3, hold: 2, promoted: 4, moved: 5, announced: 6, demoted: 7 },
+    drawn: 'down hold elected promoted moved announced demoted',
+  },
+  {
+    title: 'of an aborted failover',
+    seen: { elected: 1, hold: 2, released: 3 },
+    drawn: '(down) elected hold (promoted) (announced) released (demoted)',
+  },
+])('the phases are in the order of their times $title', ({ seen, drawn }) => {
+  const steps = stepsOf(Object.entries(seen).map(([name, at]) => phase(name as Phase, at)));
+  expect(steps.map((step) => (step.at === undefined ? `(${step.phase})` : step.phase)).join(' ')).toBe(drawn);
 });
 
 test.each([
@@ -141,15 +154,9 @@ test.each([
   expect(placeLabels(marks, 100)).toEqual(sides);
 });
 
-test('a refused fault is shown with its reason', () => {
-  const begun = applyMessage(createModel(snapshot()), report('begun'));
-  const { verdict } = applyMessage(begun, { ...report('failed'), reason: 'No replica is in sync.' });
-  expect(describeVerdict(verdict)).toMatchObject({ tone: 'bad', details: ['No replica is in sync.'] });
-});
-
 test('a fault counts as running from begun to done', () => {
   const begun = applyMessage(createModel(snapshot()), report('begun'));
-  expect(begun.running.map(({ fault }) => fault)).toEqual(['failover']);
+  expect(begun.running.map((each) => each.fault)).toEqual(['failover']);
   expect(applyMessage(begun, report('done')).running).toEqual([]);
 });
 
@@ -199,16 +206,23 @@ function snapshot(): Snapshot {
     type: 'snapshot',
     at: 0,
     lanes: [lane()],
-    faults: [
-      { name: 'failover', title: 'Planned failover', description: '', repair: false },
-      { name: 'stop-sentinel', title: 'Stop a sentinel', description: '', repair: false },
-    ],
+    faults: [],
     topology: topology(a, true),
+    verdict: { state: 'idle' },
     samples: [],
     phases: [],
     sentinelEvents: [],
     faultReports: [],
   };
+}
+
+function fault(overrides: Partial<Fault> = {}): Fault {
+  const progress = { targetsMaster: true, repaired: false, stalled: false };
+  return { report: report('done'), begunAt: 0, title: 'Kill', oldMaster: a, ...progress, ...overrides };
+}
+
+function failingOver(overrides: Partial<Fault> = {}): VerdictMessage {
+  return { type: 'verdict', verdict: { state: 'failing-over', fault: fault(overrides) } };
 }
 
 function lane(): LaneState {
@@ -265,6 +279,7 @@ function samples(
     type: 'samples',
     at,
     intervalMs: 250,
+    stalled: false,
     lanes: [
       {
         lane: 'ioredis',

@@ -1,20 +1,22 @@
-import { until, retryOnStall } from '@switchmaster/testing';
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startExample, type Example, type ExampleOptions } from '../src/example.ts';
+import { eventually, until, retryOnStall } from '@switchmaster/testing';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { faultCatalog } from '../src/cluster/fault-catalog.ts';
+import { setDownAfter, startExample, type Example, type ExampleOptions } from '../src/example.ts';
 import { Dashboard } from './dashboard.ts';
 import {
   accessibilityViolations,
   launch,
   horizontalOverflow,
   screenshot,
+  tableOverflow,
   unreachedButtons,
   openPage,
   type PageSession,
 } from './helpers.ts';
 
 const options: ExampleOptions = { host: '127.0.0.1', port: 0, replicas: 2, rate: 100, baselines: true };
-const desktop = { viewport: { width: 1440, height: 1160 }, reducedMotion: 'reduce' } as const;
+const desktop = { viewport: { width: 1440, height: 1280 }, reducedMotion: 'reduce' } as const;
 const phone = {
   viewport: { width: 360, height: 1500 },
   deviceScaleFactor: 2,
@@ -23,6 +25,7 @@ const phone = {
 };
 /** The expected values of a column across all switchmaster lanes. */
 const allZero = new Set(['0']);
+const wait = { timeoutMs: 20_000, intervalMs: 250 };
 
 let example: Example;
 let browser: Browser;
@@ -40,6 +43,27 @@ afterAll(async () => {
   await example[Symbol.asyncDispose]();
 });
 
+test('there is no downtime before the first fault', async () => {
+  expect(new Set(await dashboard.downtimes())).toEqual(new Set(['none']));
+});
+
+test('the page explains the product, the diagram, the phases and each column', async () => {
+  const { page } = session;
+  expect(await page.locator('#intro').innerText()).toMatch(/^switchmaster keeps .* for about a second/);
+  expect(await page.locator('#topology + .caption').innerText()).toMatch(/S1 .* sentinels.* epoch is/);
+  expect(await page.locator('#phases figcaption').innerText()).toContain('Phases of the failover');
+  expect(await page.locator('#phases small:visible').count()).toBe(7);
+  const [, ...headings] = await page.locator('#lanes thead th').allInnerTexts();
+  expect(await page.locator('#columns dt:has(+ dd:visible)').allInnerTexts()).toEqual(headings);
+});
+
+test('each button says what it does, without a pointer', async () => {
+  const { page } = session;
+  const descriptions = await page.locator('[data-fault] small:visible').allInnerTexts();
+  expect(descriptions).toEqual(faultCatalog.map(({ description }) => description));
+  expect(await page.locator('[data-fault=restart]').innerText()).toContain('killed nodes');
+});
+
 test('a planned failover moves the master in the diagram, and no switchmaster lane loses or fails a write', () =>
   retryOnStall(async () => {
     await dashboard.waitForReplicas();
@@ -54,6 +78,8 @@ test('a planned failover moves the master in the diagram, and no switchmaster la
     await dashboard.verdict();
     for (const downtime of await dashboard.downtimes()) expect(downtime).toMatch(/^[\d,]+ ms$/);
     await session.page.locator('[data-phase=demoted].seen').waitFor();
+    const times = await dashboard.phaseTimes();
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
     await dashboard.node(old, '[data-role=replica]');
     // A soft assertion fails the test even if a retry passes: a stall may make a write fail, but never lose one.
     expect.soft(new Set(await dashboard.ours('lost'))).toEqual(allZero);
@@ -70,24 +96,84 @@ test('a planned failover moves the master in the diagram, and no switchmaster la
     await session.page.locator('#span label', { hasText: '1 min' }).click();
   }));
 
+test('on a phone nothing is wider than the screen', async () => {
+  const { page, errors } = await openPage(browser, example.url, { ...phone, colorScheme: 'light' });
+  await new Dashboard(page).verdict();
+  expect(await horizontalOverflow(page)).toBe(0);
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await screenshot(page, 'phone');
+  expect(errors).toEqual([]);
+  await page.close();
+});
+
 test.each([
   { fault: 'kill', state: 'dead', repair: 'restart' },
   { fault: 'freeze', state: 'frozen', repair: 'thaw' },
   { fault: 'isolate', state: 'isolated', repair: 'heal' },
 ])(
-  '$fault shows the master as $state, the lanes continue on a new one, and $repair restores it',
+  '$fault shows the master as $state, the lanes continue on a new one, a reloaded tab agrees, and $repair restores it',
   async ({ fault, state, repair }) => {
     const old = await dashboard.master();
     await dashboard.press(fault);
     await dashboard.node(old, `[data-state=${state}]`);
     await dashboard.masterAfter(old);
+    await session.page.locator('#phases [data-phase=moved].seen').waitFor();
+    const { page: tab } = await openPage(browser, example.url, desktop);
+    onTestFinished(() => tab.close());
+    await expectSameAccount(tab, /Clients moved after|The new master is/);
     await dashboard.verdict();
+    await tab.reload();
+    await expectSameAccount(tab, /The new master is/);
+    await tab.close();
     expect(new Set(await dashboard.ours('hung'))).toEqual(allZero);
     if (fault === 'kill') await darkScreenshot();
     await dashboard.press(repair);
     await dashboard.waitForReplicas();
   },
 );
+
+test('a master that is unfrozen before a failover has not changed', async () => {
+  // On a busy machine, two clicks take longer than the sentinels usually wait.
+  await setDownAfter(example.cluster, 60_000);
+  onTestFinished(() => setDownAfter(example.cluster, 1000));
+  const old = await dashboard.master();
+  await dashboard.press('freeze');
+  await session.page.getByText('Clients are waiting').waitFor();
+  await dashboard.press('thaw');
+  await session.page.getByText('The master is back').waitFor();
+  expect(await dashboard.account()).not.toContain('waiting');
+  expect(await dashboard.verdict()).toContain('The master has not changed.');
+  expect(await dashboard.master()).toBe(old);
+});
+
+test('with a result, the table fits its card at every width', async () => {
+  const { page } = session;
+  onTestFinished(() => page.setViewportSize(desktop.viewport));
+  await dashboard.verdict();
+  for (const width of [1280, 1152, 1024, 981, 900, 768]) {
+    await page.setViewportSize({ width, height: 800 });
+    // The plots are resized in the next frame.
+    await eventually(async () => {
+      const overflow = { page: await horizontalOverflow(page), table: await tableOverflow(page) };
+      expect({ width, ...overflow }).toEqual({ width, page: 0, table: 0 });
+    }, wait);
+  }
+});
+
+test('on a phone, the buttons stay in place while a fault replaces the last result', async () => {
+  const { page } = await openPage(browser, example.url, { ...phone, viewport: { width: 390, height: 844 } });
+  onTestFinished(() => page.close());
+  const onPhone = new Dashboard(page);
+  await onPhone.verdict();
+  const boxes = await onPhone.buttonBoxes();
+  await page.locator('[data-fault=stop-sentinel][aria-disabled=false]').tap();
+  await page.getByText('Clients keep writing').waitFor();
+  expect(await onPhone.buttonBoxes()).toEqual(boxes);
+  await onPhone.verdict();
+  expect(await onPhone.buttonBoxes()).toEqual(boxes);
+  await onPhone.press('start-sentinel');
+  await page.locator('[data-link].connected').nth(2).waitFor({ state: 'attached' });
+});
 
 test('a stopped sentinel is shown and can be restarted', async () => {
   const { page } = session;
@@ -102,7 +188,7 @@ test('a stopped sentinel is shown and can be restarted', async () => {
 
 test('a disabled button shows its reason for as long as the reason applies', async () => {
   const { page } = session;
-  const note = page.locator('.note:has(+ .buttons)');
+  const note = page.locator('.buttons + .note');
   await page.locator('[data-fault=start-sentinel][aria-disabled=true]').dispatchEvent('click');
   const reason = await note.innerText();
   // Use the API, because a click would clear the note. It is refused until the last repair has finished.
@@ -154,16 +240,6 @@ test('Tab reaches every button', async () => {
   expect(await unreachedButtons(session.page)).toEqual([]);
 });
 
-test('on a phone nothing is wider than the screen', async () => {
-  const { page, errors } = await openPage(browser, example.url, { ...phone, colorScheme: 'light' });
-  await new Dashboard(page).verdict();
-  expect(await horizontalOverflow(page)).toBe(0);
-  expect(await accessibilityViolations(page)).toEqual([]);
-  await screenshot(page, 'phone');
-  expect(errors).toEqual([]);
-  await page.close();
-});
-
 test('the browser reports no errors', () => {
   expect(session.errors).toEqual([]);
 });
@@ -182,6 +258,15 @@ test('shows a lost connection and reconnects automatically', async () => {
   await page.locator('html.stale').waitFor({ state: 'detached' });
   await page.locator('[data-fault=kill][aria-disabled=false]').waitFor();
 });
+
+/** Retries, because the two tabs do not receive a message at the same instant. */
+async function expectSameAccount(tab: Page, expected: RegExp): Promise<void> {
+  await eventually(async () => {
+    const account = await new Dashboard(tab).account();
+    expect(account).toMatch(expected);
+    expect(account).toBe(await dashboard.account());
+  }, wait);
+}
 
 async function darkScreenshot(): Promise<void> {
   await session.page.emulateMedia({ colorScheme: 'dark' });

@@ -34,18 +34,20 @@ export function faultsView(host: HTMLElement): { render(model: Model, connected:
     for (const fault of faults) {
       const button = html(
         'button',
-        { type: 'button', title: fault.description, 'data-fault': fault.name },
-        fault.title,
+        { type: 'button', 'data-fault': fault.name },
+        html('strong', {}, fault.title),
+        html('small', {}, fault.description),
       );
       button.addEventListener('click', () => void press(fault));
       buttons.set(fault.name, button);
     }
     const members = (repair: boolean) =>
       faults.filter((fault) => fault.repair === repair).flatMap(({ name }) => buttons.get(name) ?? []);
+    // The note is last, so that its length cannot move the buttons.
     host.replaceChildren(
-      note,
       group('Faults', 'fault', members(false)),
       group('Repairs', 'repair', members(true)),
+      note,
     );
   };
 

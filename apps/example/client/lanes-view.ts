@@ -10,6 +10,7 @@ export type Period = 'sinceFault' | 'totals';
 const columns: readonly {
   key: keyof Totals;
   heading: string;
+  meaning: string;
   /** `isVerifying`: the last fault has no result yet. */
   format(totals: Totals, isVerifying: boolean): string;
   bad(totals: Totals): boolean;
@@ -17,38 +18,44 @@ const columns: readonly {
   {
     key: 'acknowledged',
     heading: 'Acknowledged',
+    meaning: 'The client reported success.',
     format: (totals) => formatCount(totals.acknowledged),
     bad: () => false,
   },
   {
     key: 'unverified',
     heading: 'Unverified',
+    meaning: 'Acknowledged, but not yet looked up on the master.',
     format: (totals) => formatCount(totals.unverified),
     bad: () => false,
   },
   {
     key: 'lost',
     heading: 'Lost',
+    meaning: 'Acknowledged, but missing on the master. For the cache: an outdated read.',
     format: ({ lost }, isVerifying) => (isVerifying && lost === 0 ? 'pending' : formatCount(lost)),
     bad: (totals) => totals.lost > 0,
   },
   {
     key: 'failed',
     heading: 'Failed',
+    meaning: 'The client reported an error. The write may or may not have run.',
     format: (totals) => formatCount(totals.failed),
     bad: (totals) => totals.failed > 0,
   },
   {
     key: 'hung',
     heading: 'Hung',
+    meaning: 'No reply for more than five seconds.',
     format: (totals) => formatCount(totals.hung),
     bad: (totals) => totals.hung > 0,
   },
   {
     key: 'longestGapMs',
     heading: 'Downtime',
+    meaning: 'The longest time without an acknowledged write. Lost writes do not count.',
     // Until its losses are known, a client that writes to the old master seems to have the least downtime.
-    format: ({ longestGapMs }, isVerifying) => (isVerifying ? 'pending' : formatDuration(longestGapMs)),
+    format: ({ longestGapMs }, isVerifying) => (isVerifying ? 'pending' : formatDowntime(longestGapMs)),
     bad: () => false,
   },
 ];
@@ -83,7 +90,7 @@ export function lanesView(host: HTMLElement): {
         lane.name,
         laneRow(lane, (change) => void request(lane.name, change)),
       );
-    host.replaceChildren(table(lanes, rows), note);
+    host.replaceChildren(table(lanes, rows), note, legend());
   };
 
   const update = () => {
@@ -126,6 +133,18 @@ function table(lanes: readonly LaneState[], rows: ReadonlyMap<LaneName, ReturnTy
     group('With switchmaster', true),
     group('Baseline: built-in Sentinel support', false),
   );
+}
+
+function legend(): HTMLDListElement {
+  const rate = { heading: 'Per second', meaning: 'How many operations the lane starts each second.' };
+  const entries = [rate, ...columns].map(({ heading, meaning }) =>
+    html('div', {}, html('dt', {}, heading), html('dd', {}, meaning)),
+  );
+  return html('dl', { id: 'columns' }, ...entries);
+}
+
+function formatDowntime(ms: number): string {
+  return ms === 0 ? 'none' : formatDuration(ms);
 }
 
 function laneRow(

@@ -4,6 +4,7 @@ import { faultsView } from './faults-view.ts';
 import { lanesView, type Period } from './lanes-view.ts';
 import { logView } from './log-view.ts';
 import { applyMessage, createModel, type Model } from './model.ts';
+import { phasesView } from './phases-view.ts';
 import { plotsView } from './plots-view.ts';
 import { segmentedControl } from './segmented-control.ts';
 import { topologyView } from './topology-view.ts';
@@ -14,7 +15,8 @@ import { verdictView } from './verdict-view.ts';
 const topology = topologyView(byId('topology'));
 const faults = faultsView(byId('buttons'));
 const log = logView(byId('log'), byId('pause'));
-const verdict = verdictView(byId('verdict'), byId('phases'));
+const verdict = verdictView(byId('verdict'));
+const phases = phasesView(byId('phases'));
 const plots = plotsView(byId('plots'));
 const lanes = lanesView(byId('lanes'));
 
@@ -29,6 +31,7 @@ function render() {
   faults.render(model, isLive);
   log.render(model);
   verdict.render(model);
+  phases.render(model);
   plots.render(model);
   lanes.render(model, isLive);
 }

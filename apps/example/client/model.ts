@@ -8,8 +8,8 @@ import type {
   SentinelEventMessage,
   Snapshot,
   Topology,
+  Verdict,
 } from '../src/page/messages.ts';
-import { updateVerdict, initialVerdict, type Verdict } from './verdict.ts';
 
 /** The immutable state of the page. All its lists are bounded. */
 export interface Model {
@@ -34,25 +34,23 @@ export function createModel({
   lanes,
   faults,
   topology,
+  verdict,
   samples,
   phases,
   sentinelEvents,
   faultReports,
 }: Snapshot): Model {
-  const model = {
+  return {
     at,
     lanes,
     faults,
     topology,
+    verdict,
     samples: samples.slice(-limits.samples),
     phases: phases.slice(-limits.phases),
     log: [...sentinelEvents, ...faultReports].sort((a, b) => a.at - b.at).slice(-limits.log),
     running: faultReports.reduce(updateRunning, [] as readonly FaultReport[]),
   };
-  return faultReports.reduce(
-    (current, report) => withVerdict(current, report),
-    withVerdict({ ...model, verdict: initialVerdict }),
-  );
 }
 
 /** Returns the state after applying a message. */
@@ -64,25 +62,24 @@ export function applyMessage(model: Model, message: Exclude<PageMessage, Snapsho
         const sample = message.lanes.find((candidate) => candidate.lane === lane.name);
         return sample ? { ...lane, totals: sample.totals, sinceFault: sample.sinceFault } : lane;
       });
-      return withVerdict({ ...model, at, lanes, samples: append(model.samples, message, limits.samples) });
+      return { ...model, at, lanes, samples: append(model.samples, message, limits.samples) };
     }
     case 'topology':
-      return withVerdict({ ...model, at: message.topology.at, topology: message.topology });
+      return { ...model, at: message.topology.at, topology: message.topology };
     case 'lane': {
       const lanes = model.lanes.map((lane) => (lane.name === message.lane.name ? message.lane : lane));
       return { ...model, at: message.at, lanes };
     }
     case 'phase':
-      return withVerdict({ ...model, at: message.at, phases: append(model.phases, message, limits.phases) });
+      return { ...model, at: message.at, phases: append(model.phases, message, limits.phases) };
     case 'sentinel-event':
       return { ...model, at: message.at, log: append(model.log, message, limits.log) };
     case 'fault': {
       const log = append(model.log, message, limits.log);
-      return withVerdict(
-        { ...model, at: message.at, log, running: updateRunning(model.running, message) },
-        message,
-      );
+      return { ...model, at: message.at, log, running: updateRunning(model.running, message) };
     }
+    case 'verdict':
+      return { ...model, verdict: message.verdict };
   }
 }
 
@@ -93,11 +90,6 @@ export function latestFailover({ phases, verdict }: Model): readonly PhaseMessag
   // A demotion can come after the next failover has begun.
   const latest = seen.findLast(({ phase }) => phase !== 'down' && phase !== 'demoted') ?? seen.at(-1);
   return seen.filter(({ failover }) => failover === latest?.failover);
-}
-
-function withVerdict(model: Model, report?: FaultReport): Model {
-  const verdict = updateVerdict(model.verdict, model, report);
-  return verdict === model.verdict ? model : { ...model, verdict };
 }
 
 function updateRunning(running: readonly FaultReport[], report: FaultReport): readonly FaultReport[] {

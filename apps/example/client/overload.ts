@@ -1,7 +1,5 @@
 import type { Model } from './model.ts';
 
-/** The application samples every 250 ms. A longer interval means that its event loop was blocked or had no CPU time. */
-const maxIntervalMs = 750;
 const windowMs = 30_000;
 
 /**
@@ -11,7 +9,9 @@ const windowMs = 30_000;
 export function overloadOf({ at, samples, topology, verdict }: Model): string | undefined {
   if (verdict.state === 'idle' && topology.configEpoch > 0)
     return 'The sentinels have started a failover, although no fault was injected.';
-  const since = verdict.state === 'idle' ? at - windowMs : verdict.fault.begunAt;
-  const hasStalled = samples.some((one) => one.at >= since && one.intervalMs > maxIntervalMs);
+  const hasStalled =
+    verdict.state === 'idle'
+      ? samples.some((one) => one.stalled && one.at >= at - windowMs)
+      : verdict.fault.stalled;
   return hasStalled ? 'The application was stalled for more than half a second.' : undefined;
 }

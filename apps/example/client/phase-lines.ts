@@ -1,23 +1,14 @@
 import type Plot from 'uplot';
-import type { Phase, PhaseMessage } from '../src/page/messages.ts';
+import type { PhaseMessage } from '../src/page/messages.ts';
 import { fontOf, paletteOf } from './palette.ts';
 import { placeLabels } from './label-layout.ts';
+import { positionOf, usualOrder } from './phase-steps.ts';
 import { holds, type Span } from './plot-data.ts';
 
 /** Phases follow each other closely, so each has its own label row. */
-const rows: Record<Phase, number> = {
-  down: 0,
-  elected: 1,
-  hold: 2,
-  promoted: 3,
-  moved: 4,
-  released: 4,
-  announced: 5,
-  demoted: 6,
-};
 const rowHeight = 14;
 
-export const labelsHeight = 7 * rowHeight + 4;
+export const labelsHeight = usualOrder.length * rowHeight + 4;
 
 /** A uPlot plugin that draws failover phases as vertical lines, and holds as shaded bands. */
 export function phaseLines(
@@ -73,7 +64,7 @@ function drawLabelled(plot: Plot, phases: readonly PhaseMessage[]) {
   ctx.textAlign = 'left';
   const marks = phases.map(({ at, phase }) => ({
     x: Math.round(plot.valToPos(at, 'x', true)),
-    row: rows[phase],
+    row: positionOf(phase),
     width: ctx.measureText(phase).width + gap,
   }));
   const sides = placeLabels(marks, bbox.left + bbox.width);

@@ -1,6 +1,5 @@
-import type { LaneState } from '../src/page/messages.ts';
+import type { Fault, LaneState, Verdict } from '../src/page/messages.ts';
 import { formatCount, formatDuration, shortAddress } from './format.ts';
-import type { Fault, Verdict } from './verdict.ts';
 
 /** The result of the last fault. The text changes only with the result, so that screen readers can announce it. */
 export interface VerdictText {
@@ -34,31 +33,42 @@ function describeState(verdict: Verdict): VerdictText {
     case 'failing-over':
     case 'checking':
       return pendingText(verdict.fault);
-    case 'refused':
-      return { tone: 'bad', headline: `${verdict.fault.title}: not possible`, details: [verdict.reason] };
+    case 'refused': {
+      const { title, report } = verdict.fault;
+      return { tone: 'bad', headline: `${title}: not possible`, details: [report.reason ?? ''] };
+    }
     case 'final':
       return finalText(verdict);
   }
 }
 
 /** The text to show until the cluster has settled, which takes ten seconds or more. */
-function pendingText({ title, causesFailover, movedMs }: Fault): VerdictText {
-  const details = [`${title}: results follow once all nodes replicate from the master.`];
-  if (!causesFailover) return { tone: 'busy', headline: 'Clients keep writing. Verifying writes…', details };
-  const waiting = ['Clients are waiting for the new master.'];
-  if (movedMs === undefined) return { tone: 'busy', headline: `${title}: in progress`, details: waiting };
-  const headline = `Clients moved after ${formatDuration(movedMs)}. Verifying writes…`;
-  return { tone: 'busy', headline, details };
+function pendingText(fault: Fault): VerdictText {
+  const progress = progressOf(fault);
+  if (progress === undefined) {
+    const details = ['Clients are waiting for the new master.'];
+    return { tone: 'busy', headline: `${fault.title}: in progress`, details };
+  }
+  const details = [`${fault.title}: results follow once all nodes replicate from the master.`];
+  return { tone: 'busy', headline: `${progress} Verifying writes…`, details };
 }
 
-function finalText({ fault, to, lanes }: Extract<Verdict, { state: 'final' }>): VerdictText {
+/** `undefined` while the clients have no master. */
+function progressOf({ movedMs, targetsMaster, repaired }: Fault): string | undefined {
+  if (movedMs !== undefined) return `Clients moved after ${formatDuration(movedMs)}.`;
+  if (!targetsMaster) return 'Clients keep writing.';
+  return repaired ? 'The master is back.' : undefined;
+}
+
+function finalText({ fault, master, lanes }: Extract<Verdict, { state: 'final' }>): VerdictText {
   const ours = lanes.filter((lane) => lane.ours);
   const baselines = lanes.filter((lane) => !lane.ours);
   const unpaired = ours.filter(({ name }) => !baselines.some(({ baselineFor }) => baselineFor === name));
-  const newMaster = fault.causesFailover && to ? ` The new master is ${shortAddress(to)}.` : '';
+  const outcome =
+    master === fault.oldMaster ? 'The master has not changed.' : `The new master is ${shortAddress(master)}.`;
   return {
     tone: ours.every(({ sinceFault: { lost, hung } }) => lost + hung === 0) ? 'good' : 'bad',
-    headline: `${fault.title}: ${summarize(ours)}.${newMaster}`,
+    headline: `${fault.title}: ${summarize(ours)}. ${outcome}`,
     details: [],
     rows: [...baselines.flatMap((baseline) => compare(baseline, ours)), ...unpairedRows(unpaired)],
   };

@@ -1,41 +1,27 @@
-import type { Phase, PhaseMessage } from '../src/page/messages.ts';
 import { html } from './dom.ts';
-import { formatCount, formatDuration, shortAddress } from './format.ts';
-import { latestFailover, type Model } from './model.ts';
+import { formatCount, formatDuration } from './format.ts';
+import type { Model } from './model.ts';
 import { overloadOf } from './overload.ts';
 import { describeVerdict, type Row } from './verdict-text.ts';
 
-const order: readonly Phase[] = ['down', 'elected', 'hold', 'promoted', 'moved', 'announced', 'demoted'];
-
-/** Shows the result of the last fault, and the time of each failover phase after that fault. */
-export function verdictView(host: HTMLElement, steps: HTMLElement): { render(model: Model): void } {
-  let shown: Model | undefined;
-  let shownOverload: string | undefined;
+/** Shows the result of the last fault. */
+export function verdictView(host: HTMLElement): { render(model: Model): void } {
+  let shownKey = '';
 
   return {
     render(model) {
-      // A stall after the result is final does not affect that result.
-      const staysFinal = shown?.verdict.state === 'final' && model.verdict.state === 'final';
-      const overload = staysFinal ? shownOverload : overloadOf(model);
-      if (shown?.verdict !== model.verdict || overload !== shownOverload) {
-        shownOverload = overload;
-        const { tone, headline, details, rows } = describeVerdict(model.verdict, overload);
-        host.dataset['state'] = model.verdict.state;
-        host.dataset['tone'] = tone;
-        host.replaceChildren(
-          html('p', { class: 'headline' }, headline),
-          ...details.map((each) => html('p', {}, each)),
-        );
-        if (rows?.length) host.append(table(rows));
-      }
-      if (shown?.phases !== model.phases || shown.verdict !== model.verdict) {
-        const phases = latestFailover(model);
-        const fault = model.verdict.state === 'idle' ? undefined : model.verdict.fault;
-        const since = (fault?.causesFailover ? fault.begunAt : phases[0]?.at) ?? 0;
-        steps.replaceChildren(...order.map((phase) => step(phase, phases, since)));
-        steps.hidden = fault?.causesFailover === false && !phases.some(({ phase }) => phase === 'moved');
-      }
-      shown = model;
+      const text = describeVerdict(model.verdict, overloadOf(model));
+      host.dataset['state'] = model.verdict.state;
+      // Screen readers announce every redraw.
+      const key = JSON.stringify(text);
+      if (key === shownKey) return;
+      shownKey = key;
+      host.dataset['tone'] = text.tone;
+      host.replaceChildren(
+        html('p', { class: 'headline' }, text.headline),
+        ...text.details.map((each) => html('p', {}, each)),
+      );
+      if (text.rows?.length) host.append(table(text.rows));
     },
   };
 }
@@ -46,22 +32,6 @@ function table(rows: readonly Row[]): HTMLTableElement {
     const counts = [lost, failed, hung].map((n) => html('td', { class: n > 0 && 'bad' }, formatCount(n)));
     return html('tr', {}, html('th', { scope: 'row' }, lane), ...counts, html('td', {}, formatDuration(ms)));
   });
-  return html('table', {}, html('thead', {}, html('tr', {}, ...head)), html('tbody', {}, ...body));
-}
-
-function step(phase: Phase, phases: readonly PhaseMessage[], since: number): HTMLLIElement {
-  const seen = phases.find((each) => each.phase === phase);
-  const released = phase === 'moved' ? phases.find((each) => each.phase === 'released') : undefined;
-  const shown = seen ?? released;
-  const when = shown ? offset(shown.at - since) : '';
-  return html(
-    'li',
-    { class: shown ? 'seen' : undefined, 'data-phase': phase, title: shown && shortAddress(shown.node) },
-    html('span', {}, shown?.phase ?? phase),
-    html('b', {}, when),
-  );
-}
-
-function offset(ms: number): string {
-  return ms < 0.5 ? '0 ms' : `+${formatDuration(ms)}`;
+  const caption = html('caption', {}, html('a', { href: '#columns' }, 'What the columns mean'));
+  return html('table', {}, caption, html('thead', {}, html('tr', {}, ...head)), html('tbody', {}, ...body));
 }

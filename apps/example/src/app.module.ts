@@ -18,6 +18,7 @@ import { EventStream } from './page/event-stream.ts';
 import { PageEvents } from './page/page-events.ts';
 import { PageController } from './page/page.controller.ts';
 import { Snapshots } from './page/snapshots.ts';
+import { VerdictMonitor } from './verdict/verdict-monitor.ts';
 
 /** The imports are what a real application needs. The providers generate load, inject faults and feed the page. */
 @Module({})
@@ -48,6 +49,7 @@ export class AppModule {
         TopologyMonitor,
         FailoverMonitor,
         FaultService,
+        VerdictMonitor,
         PageEvents,
         EventStream,
         Snapshots,

@@ -69,7 +69,7 @@ export async function startExample(options: ExampleOptions): Promise<Example> {
   }
 }
 
-async function setDownAfter({ name, sentinelHandles }: Cluster, ms: number): Promise<void> {
+export async function setDownAfter({ name, sentinelHandles }: Cluster, ms: number): Promise<void> {
   for (const sentinel of sentinelHandles)
     await sentinel.command('SENTINEL', 'SET', name, 'down-after-milliseconds', ms);
 }

@@ -34,7 +34,7 @@ function assertLossless(phases: readonly string[], lanes: readonly LaneState[]):
   const failing = lanes.find(({ sinceFault }) => sinceFault.failed > 0);
   if (failing) throw new StallError(`${failing.name}: ${failing.sinceFault.failed} operations failed`);
   const order = phases.slice(0, 5).join(', ');
-  if (order !== 'elected, hold, promoted, moved, announced') throw new StallError(`the phases were ${order}`);
+  if (order !== 'elected, hold, promoted, announced, moved') throw new StallError(`the phases were ${order}`);
 }
 
 /** Retries, because a slow reply briefly makes the cluster look unsettled. */
@@ -79,9 +79,15 @@ test('a planned failover loses no write in the switchmaster lanes, but some in t
       expect(topology.master).not.toBe(before.master);
       expect(topology.configEpoch).toBeGreaterThan(before.configEpoch);
       const number = phases.findLast(({ phase }) => phase === 'moved')?.failover;
-      const seen = phases.filter(({ failover }) => failover === number).map(({ phase }) => phase);
+      const seen = phases
+        .filter(({ failover }) => failover === number)
+        .sort((a, b) => a.at - b.at)
+        .map(({ phase }) => phase);
       assertLossless(seen, await switchmasterLanes(page));
-      const { lanes } = await page.state();
+      const { lanes, verdict } = await page.state();
+      expect(verdict).toMatchObject({
+        fault: { oldMaster: before.master, movedMs: expect.any(Number) as number },
+      });
       const baseline = lanes.find(({ name }) => name === 'ioredis-sentinel');
       expect(baseline?.sinceFault.lost).toBeGreaterThan(0);
       // The worker still processes jobs.
@@ -167,7 +173,7 @@ test('/metrics exposes the resolver, the cache and the lanes', async () => {
     /^switchmaster_sentinels\{.*state="connected"\} 3$/m,
     /^switchmaster_config_epoch\{.*\} [1-9]/m,
     /^switchmaster_minority\{.*\} 0$/m,
-    /^switchmaster_switches_total\{.*reason="promotion"\} [1-9]/m,
+    /^switchmaster_switches_total\{.*reason="announcement"\} [1-9]/m,
     /^switchmaster_hold_seconds_count\{.*\} [1-9]/m,
     /^switchmaster_stale_master_seconds\{.*\} \d/m,
     /^switchmaster_cache\{what="hits"\} [1-9]/m,

@@ -63,12 +63,14 @@ export class FailoverMonitor implements OnModuleInit, OnModuleDestroy {
     if (observation) this.#observe(observation);
   }
 
-  #onSwitch({ from, to, at, phases: { heldAt, promotedAt, movedAt } }: SwitchEvent): void {
+  #onSwitch({ from, to, at, phases: { heldAt, promotedAt, announcedAt, movedAt } }: SwitchEvent): void {
     if (!from) return;
     const node = formatAddress(to);
     // A hold that began before the candidate was known has not been published yet.
     if (heldAt !== undefined) this.#observe({ at: heldAt, phase: 'hold', node });
     if (promotedAt !== undefined) this.#observe({ at: promotedAt, phase: 'promoted', node });
+    // The resolver may read the announcement before the feeds do.
+    if (announcedAt !== undefined) this.#observe({ at: announcedAt, phase: 'announced', node });
     this.#observe({ at: movedAt ?? at, phase: 'moved', node });
     this.#oldMaster = formatAddress(from);
   }

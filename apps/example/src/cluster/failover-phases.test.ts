@@ -18,20 +18,20 @@ const planned: readonly Step[] = [
   ['elected', 'b'],
   ['hold', 'b'],
   ['promoted', 'b'],
-  ['moved', 'b'],
   ['announced', 'b'],
+  ['moved', 'b'],
 ];
 
 test.each<{ title: string; history: readonly Step[]; expected: readonly string[] }>([
   {
     title: 'a planned failover has its phases in order, the demotion last',
     history: [...planned, ['demoted', 'a'], ['demoted', 'a']],
-    expected: ['1 elected b', '1 hold b', '1 promoted b', '1 moved b', '1 announced b', '1 demoted a'],
+    expected: ['1 elected b', '1 hold b', '1 promoted b', '1 announced b', '1 moved b', '1 demoted a'],
   },
   {
     title: 'a phase reported by several sentinels counts once',
     history: [['down', 'a'], ['down', 'a'], ...planned, ['announced', 'b'], ['announced', 'b']],
-    expected: ['1 down a', '1 elected b', '1 hold b', '1 promoted b', '1 moved b', '1 announced b'],
+    expected: ['1 down a', '1 elected b', '1 hold b', '1 promoted b', '1 announced b', '1 moved b'],
   },
   {
     title: 'the next failover gets a new number, even before the old master is demoted',
@@ -40,8 +40,8 @@ test.each<{ title: string; history: readonly Step[]; expected: readonly string[]
       '1 elected b',
       '1 hold b',
       '1 promoted b',
-      '1 moved b',
       '1 announced b',
+      '1 moved b',
       '2 down b',
       '1 demoted a',
       '2 elected c',

@@ -61,13 +61,20 @@ export class LaneCounters {
   recordFault(): void {
     this.#faultAt = Date.now();
     this.#sinceFault = zeroCounts();
-    this.#acknowledgedGap.sinceFaultMs = this.#verifiedGap.sinceFaultMs = 0;
+    this.#acknowledgedGap.recordFault();
+    this.#verifiedGap.recordFault();
   }
 
-  /** The time during which the lane was disabled is not a gap. */
+  /** The time during which the lane was disabled or connecting is not a gap. */
   recordStart(): void {
     this.#verifiedGap.restartAt(Date.now());
     this.#acknowledgedGap.restartAt(performance.now());
+  }
+
+  /** Discards the gaps so far. */
+  resetGaps(): void {
+    this.#acknowledgedGap.totalMs = this.#verifiedGap.totalMs = 0;
+    this.recordStart();
   }
 
   updateGap(): void {

@@ -50,6 +50,35 @@ test('operations without a reply count as hung, up to maxPending, and the gap gr
   expect(runner.sample(false)).toMatchObject({ pending: 0, totals: { hung: 0 } });
 });
 
+test('the time to connect is no downtime', async () => {
+  const work = { operate: async (): Promise<void> => {}, close: (): void => {} };
+  const start = (): Promise<RunningWorkload> => new Promise((resolve) => setTimeout(resolve, 5000, work));
+  const runner = new LaneRunner(
+    title,
+    { kind: 'writes', ratePerSecond: 10, maxPending: 60, start },
+    recorder,
+  );
+  void runner.start();
+  await vi.advanceTimersByTimeAsync(4000);
+  expect(runner.state().totals.longestGapMs).toBe(0);
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(runner.state().totals.longestGapMs).toBeLessThan(200);
+  runner.stop();
+});
+
+test('downtime counts in total after the startup, and for a fault only once there is one', async () => {
+  const runner = lane(() => new Promise(() => {}));
+  await runner.start();
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(runner.state().totals.longestGapMs).toBe(3000);
+  runner.endStartup();
+  await vi.advanceTimersByTimeAsync(500);
+  expect(runner.state()).toMatchObject({ totals: { longestGapMs: 500 }, sinceFault: { longestGapMs: 0 } });
+  runner.recordFault();
+  expect(runner.state().sinceFault.longestGapMs).toBe(500);
+  runner.stop();
+});
+
 test('an operation interrupted by stop() does not count as failed', async () => {
   let fail = (): void => {};
   const runner = lane(() => new Promise((_, reject) => (fail = () => reject(new Error('closed')))));

@@ -33,7 +33,7 @@ export class LaneRunner {
   readonly #pacer: Pacer;
   readonly #pending = new Set<{ readonly ms: number }>();
   readonly #counters = new LaneCounters();
-  #sampled = { acknowledged: 0, failed: 0, lostAt: [] as number[], latenciesMs: [] as number[] };
+  #sampled = emptySample();
   #ratePerSecond: number;
   #run: Run | undefined;
 
@@ -61,7 +61,6 @@ export class LaneRunner {
     if (this.#run) return;
     const run: Run = {};
     this.#run = run;
-    this.#counters.recordStart();
     try {
       const work = await this.#workload.start({
         writeLog: this.writeLog,
@@ -70,6 +69,7 @@ export class LaneRunner {
       // The lane may have been stopped while the client connected.
       if (this.#run !== run) return work.close();
       run.work = work;
+      this.#counters.recordStart();
       this.#pacer.start();
     } catch (error) {
       if (this.#run === run) this.#run = undefined;
@@ -82,6 +82,12 @@ export class LaneRunner {
     this.#pending.clear();
     this.#run?.work?.close();
     this.#run = undefined;
+  }
+
+  /** Discards the downtime and the sample of the application's startup. */
+  endStartup(): void {
+    this.#counters.resetGaps();
+    this.#sampled = emptySample();
   }
 
   /** Starts a new `sinceFault` period. */
@@ -120,7 +126,7 @@ export class LaneRunner {
   /** The results since the last call. */
   sample(held: boolean): LaneSample {
     const { latenciesMs, ...counts } = this.#sampled;
-    this.#sampled = { acknowledged: 0, failed: 0, lostAt: [], latenciesMs: [] };
+    this.#sampled = emptySample();
     return {
       lane: this.info.name,
       ...counts,
@@ -132,7 +138,7 @@ export class LaneRunner {
   }
 
   #totals(): LaneTotals {
-    if (this.enabled) this.#counters.updateGap();
+    if (this.#run?.work) this.#counters.updateGap();
     const overdue = performance.now() - hungAfterMs;
     const hung = [...this.#pending].filter(({ ms }) => ms < overdue).length;
     return this.#counters.totals({ hung, unverified: this.writeLog.acknowledged }, this.#workload.kind);
@@ -178,4 +184,8 @@ export class LaneRunner {
     this.#recorder.lost(this.info.name, times.length);
     this.#sampled.lostAt.push(...times);
   }
+}
+
+function emptySample(): { acknowledged: number; failed: number; lostAt: number[]; latenciesMs: number[] } {
+  return { acknowledged: 0, failed: 0, lostAt: [], latenciesMs: [] };
 }

@@ -13,6 +13,8 @@ import { createLanes } from './lanes.ts';
 import { LaneRunner } from './lane-runner.ts';
 
 const sampleMs = 250;
+/** An interval this long contains a stall of more than half a second. */
+const stalledIntervalMs = 750;
 const connectTimeoutMs = 10_000;
 
 interface LoadOptions {
@@ -63,11 +65,13 @@ export class LoadGenerator implements OnModuleDestroy {
    */
   async start({ url, baselines, ratePerSecond }: LoadOptions): Promise<void> {
     this.#url = url;
-    this.#sampledAt = performance.now();
-    this.#timer = setInterval(() => this.#sample(), sampleMs);
     for (const runner of this.runners) runner.ratePerSecond = ratePerSecond;
     const selected = this.runners.filter(({ info }) => info.ours || baselines);
     await Promise.all(selected.map((runner) => startIfPossible(runner)));
+    // Loading a client library stalls the lanes that are already running, so measure from here on.
+    for (const runner of selected) runner.endStartup();
+    this.#sampledAt = performance.now();
+    this.#timer = setInterval(() => this.#sample(), sampleMs);
   }
 
   onModuleDestroy(): void {
@@ -103,12 +107,14 @@ export class LoadGenerator implements OnModuleDestroy {
 
   #sample(): void {
     const now = performance.now();
+    const intervalMs = now - this.#sampledAt;
     const held = this.#resolver.topology.phase === 'holding';
     const enabled = this.runners.filter((runner) => runner.enabled);
     this.#events.publish({
       type: 'samples',
       at: Date.now(),
-      intervalMs: now - this.#sampledAt,
+      intervalMs,
+      stalled: intervalMs > stalledIntervalMs,
       lanes: enabled.map((runner) => runner.sample(held)),
     });
     this.#sampledAt = now;

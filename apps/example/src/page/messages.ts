@@ -13,7 +13,8 @@ export type PageMessage =
   | LaneMessage
   | PhaseMessage
   | SentinelEventMessage
-  | FaultReport;
+  | FaultReport
+  | VerdictMessage;
 
 /** The first message: the whole state. */
 export interface Snapshot {
@@ -24,6 +25,7 @@ export interface Snapshot {
   /** The faults and repairs, in the order of the buttons. */
   readonly faults: readonly FaultInfo[];
   readonly topology: Topology;
+  readonly verdict: Verdict;
   /** The samples of the last minute, oldest first. */
   readonly samples: readonly SamplesMessage[];
   /** The last 100 phases, sentinel events and fault reports, oldest first. */
@@ -66,7 +68,7 @@ export interface LaneState {
   readonly maxPending: number;
   /** Since the application started. */
   readonly totals: Totals;
-  /** Since the last fault (not repair) began, or since startup if there was none. */
+  /** Since the last fault (not repair) began, or since startup if there was none. Then there is no downtime. */
   readonly sinceFault: Totals;
 }
 
@@ -107,6 +109,8 @@ export interface SamplesMessage {
   /** The end of the interval. */
   readonly at: number;
   readonly intervalMs: number;
+  /** The interval was far too long, because the application's event loop was blocked or had no CPU time. */
+  readonly stalled: boolean;
   /** Lanes that are not enabled have no sample. */
   readonly lanes: readonly LaneSample[];
 }
@@ -217,13 +221,14 @@ export interface SentinelView {
  * - `elected`: the leader selected the replica to promote.
  * - `hold`: the resolver started to hold commands.
  * - `promoted`: the selected replica reported the master role.
- * - `moved`: the resolver moved the clients to it.
  * - `announced`: a sentinel published `+switch-master`.
+ * - `moved`: the resolver moved the clients to the new master.
  * - `demoted`: the old master became a replica.
  * - `released`: the failover was aborted, and commands resumed on the old master.
  */
-export type Phase = 'down' | 'elected' | 'hold' | 'promoted' | 'moved' | 'announced' | 'demoted' | 'released';
+export type Phase = 'down' | 'elected' | 'hold' | 'promoted' | 'announced' | 'moved' | 'demoted' | 'released';
 
+/** Some phases are known only after later ones, so `at` gives their order. */
 export interface PhaseMessage {
   readonly type: 'phase';
   readonly at: number;
@@ -263,7 +268,7 @@ export interface FaultInfo {
   readonly name: FaultName;
   /** The button label, for example `Planned failover`. */
   readonly title: string;
-  /** The button's tooltip. */
+  /** What the button does, shown below its label. */
   readonly description: string;
   /** `true` if it undoes a fault. */
   readonly repair: boolean;
@@ -281,6 +286,47 @@ export interface FaultReport {
   readonly state: 'begun' | 'done' | 'failed';
   /** Why the fault has failed, in one sentence. */
   readonly reason?: string;
+}
+
+// Verdicts
+
+/** Sent at each change. */
+export interface VerdictMessage {
+  readonly type: 'verdict';
+  readonly verdict: Verdict;
+}
+
+/**
+ * The result of the last fault.
+ *
+ * - `idle`: no fault has been injected yet.
+ * - `failing-over`: the cluster has not settled yet. The clients may already have moved.
+ * - `checking`: the cluster has settled, and the acknowledged writes are being verified.
+ * - `final`: those writes are verified. Only a later loss changes the result.
+ * - `refused`: the fault could not be injected.
+ */
+export type Verdict =
+  | { state: 'idle' }
+  | { state: 'failing-over'; fault: Fault }
+  | { state: 'checking'; fault: Fault; ackedWhenSettled: Partial<Record<LaneName, number>> }
+  | { state: 'final'; fault: Fault; master: string; lanes: readonly LaneState[] }
+  | { state: 'refused'; fault: Fault };
+
+/** What has happened from the start of a fault until its result. */
+export interface Fault {
+  /** The latest report. */
+  readonly report: FaultReport;
+  readonly begunAt: number;
+  readonly title: string;
+  /** The master when the fault began. */
+  readonly oldMaster: string | null;
+  readonly targetsMaster: boolean;
+  /** Time from the fault until the resolver moved the clients. */
+  readonly movedMs?: number;
+  /** Whether the target was repaired, in which case there may be no failover. */
+  readonly repaired: boolean;
+  /** Whether the application has stalled, which distorts the result. */
+  readonly stalled: boolean;
 }
 
 // Requests
