@@ -15,7 +15,7 @@ import { expect, test } from 'vitest';
 import { applyMessage, createModel, latestFailover, limits, type Model } from '../client/model.ts';
 import { type Mark, placeLabels } from '../client/label-layout.ts';
 import { overloadOf } from '../client/overload.ts';
-import { stepsOf } from '../client/phase-steps.ts';
+import { stepIndexOf, stepsOf } from '../client/phase-steps.ts';
 import { holds, lostWrites, throughput, within } from '../client/plot-data.ts';
 import { describeVerdict, type VerdictText } from '../client/verdict-text.ts';
 
@@ -119,6 +119,21 @@ test('a fault does not show the phases of the failover before it', () => {
   expect(latestFailover(applyMessage(before, failingOver({ begunAt: 100 })))).toEqual([]);
 });
 
+test('a result keeps its phases after a later failover, and names the current master', () => {
+  const verdict: Verdict = { state: 'final', fault: fault({ failover: 1 }), master: b, lanes: [] };
+  const phases = [phase('moved', 10), { ...phase('moved', 55_000), failover: 2 }];
+  expect(latestFailover(createModel({ ...snapshot(), verdict, phases }))).toEqual([phases[0]]);
+  expect(describeVerdict(verdict, undefined, b).details).toEqual([]);
+  expect(describeVerdict(verdict, undefined, a).details).toEqual([
+    'A later failover has made :1 the master.',
+  ]);
+});
+
+test("the chart's labels are in the order of their times in each failover", () => {
+  const phases = [phase('elected', 2), phase('hold', 1), { ...phase('elected', 9), failover: 2 }];
+  expect(phases.map((each) => stepIndexOf(each, phases))).toEqual([2, 1, 1]);
+});
+
 test.each<{ title: string; seen: Partial<Record<Phase, number>>; drawn: string }>([
   {
     title: 'before a failover',
@@ -134,6 +149,16 @@ test.each<{ title: string; seen: Partial<Record<Phase, number>>; drawn: string }
     title: 'with a hold before the election, and a move before the announcement',
     seen: { down: 1, elected: 3, hold: 2, promoted: 4, moved: 5, announced: 6, demoted: 7 },
     drawn: 'down hold elected promoted moved announced demoted',
+  },
+  {
+    title: 'with a move after the hold was released',
+    seen: { hold: 1, released: 2, announced: 3, moved: 4 },
+    drawn: '(down) (elected) hold (promoted) announced moved (demoted)',
+  },
+  {
+    title: 'with the promotion seen only after its announcement',
+    seen: { elected: 1, hold: 2, announced: 3, promoted: 4, moved: 5 },
+    drawn: '(down) elected hold promoted announced moved (demoted)',
   },
   {
     title: 'of an aborted failover',

@@ -83,10 +83,11 @@ export function applyMessage(model: Model, message: Exclude<PageMessage, Snapsho
   }
 }
 
-/** The phases of the latest failover since the latest fault. A `down` alone may be a false alarm. */
+/** The phases of the latest failover between the latest fault and its result. A `down` alone may be a false alarm. */
 export function latestFailover({ phases, verdict }: Model): readonly PhaseMessage[] {
   const since = verdict.state === 'idle' ? 0 : verdict.fault.begunAt;
-  const seen = phases.filter(({ at }) => at >= since);
+  const last = verdict.state === 'final' ? (verdict.fault.failover ?? 0) : Infinity;
+  const seen = phases.filter(({ at, failover }) => at >= since && failover <= last);
   // A demotion can come after the next failover has begun.
   const latest = seen.findLast(({ phase }) => phase !== 'down' && phase !== 'demoted') ?? seen.at(-1);
   return seen.filter(({ failover }) => failover === latest?.failover);

@@ -2,7 +2,7 @@ import type Plot from 'uplot';
 import type { PhaseMessage } from '../src/page/messages.ts';
 import { fontOf, paletteOf } from './palette.ts';
 import { placeLabels } from './label-layout.ts';
-import { positionOf, usualOrder } from './phase-steps.ts';
+import { stepIndexOf, usualOrder } from './phase-steps.ts';
 import { holds, type Span } from './plot-data.ts';
 
 /** Phases follow each other closely, so each has its own label row. */
@@ -62,10 +62,10 @@ function drawLabelled(plot: Plot, phases: readonly PhaseMessage[]) {
   ctx.font = fontOf(root, devicePixelRatio);
   ctx.textBaseline = 'top';
   ctx.textAlign = 'left';
-  const marks = phases.map(({ at, phase }) => ({
-    x: Math.round(plot.valToPos(at, 'x', true)),
-    row: positionOf(phase),
-    width: ctx.measureText(phase).width + gap,
+  const marks = phases.map((each) => ({
+    x: Math.round(plot.valToPos(each.at, 'x', true)),
+    row: stepIndexOf(each, phases),
+    width: ctx.measureText(each.phase).width + gap,
   }));
   const sides = placeLabels(marks, bbox.left + bbox.width);
   const topOf = (row: number): number => row * rowHeight * devicePixelRatio;

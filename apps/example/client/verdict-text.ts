@@ -11,9 +11,12 @@ export interface VerdictText {
 
 export type Row = readonly [lane: string, lost: number, failed: number, hung: number, downtimeMs: number];
 
-/** @param overload Why the machine is too overloaded for a fair result, if it is. */
-export function describeVerdict(verdict: Verdict, overload?: string): VerdictText {
-  const text = describeState(verdict);
+/**
+ * @param overload Why the machine is too overloaded for a fair result, if it is.
+ * @param master The current master, if one is known.
+ */
+export function describeVerdict(verdict: Verdict, overload?: string, master?: string | null): VerdictText {
+  const text = describeState(verdict, master);
   if (overload === undefined) return text;
   const notice = 'This machine is too overloaded for a fair result.';
   const advice = `${overload} Stop other programs, or lower the rates.`;
@@ -22,7 +25,7 @@ export function describeVerdict(verdict: Verdict, overload?: string): VerdictTex
     : { ...text, details: [`${notice} ${advice}`, ...text.details] };
 }
 
-function describeState(verdict: Verdict): VerdictText {
+function describeState(verdict: Verdict, master?: string | null): VerdictText {
   switch (verdict.state) {
     case 'idle':
       return {
@@ -38,7 +41,7 @@ function describeState(verdict: Verdict): VerdictText {
       return { tone: 'bad', headline: `${title}: not possible`, details: [report.reason ?? ''] };
     }
     case 'final':
-      return finalText(verdict);
+      return finalText(verdict, master ?? verdict.master);
   }
 }
 
@@ -60,7 +63,10 @@ function progressOf({ movedMs, targetsMaster, repaired }: Fault): string | undef
   return repaired ? 'The master is back.' : undefined;
 }
 
-function finalText({ fault, master, lanes }: Extract<Verdict, { state: 'final' }>): VerdictText {
+function finalText(
+  { fault, master, lanes }: Extract<Verdict, { state: 'final' }>,
+  current: string,
+): VerdictText {
   const ours = lanes.filter((lane) => lane.ours);
   const baselines = lanes.filter((lane) => !lane.ours);
   const unpaired = ours.filter(({ name }) => !baselines.some(({ baselineFor }) => baselineFor === name));
@@ -69,7 +75,7 @@ function finalText({ fault, master, lanes }: Extract<Verdict, { state: 'final' }
   return {
     tone: ours.every(({ sinceFault: { lost, hung } }) => lost + hung === 0) ? 'good' : 'bad',
     headline: `${fault.title}: ${summarize(ours)}. ${outcome}`,
-    details: [],
+    details: current === master ? [] : [`A later failover has made ${shortAddress(current)} the master.`],
     rows: [...baselines.flatMap((baseline) => compare(baseline, ours)), ...unpairedRows(unpaired)],
   };
 }

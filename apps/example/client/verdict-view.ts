@@ -10,7 +10,7 @@ export function verdictView(host: HTMLElement): { render(model: Model): void } {
 
   return {
     render(model) {
-      const text = describeVerdict(model.verdict, overloadOf(model));
+      const text = describeVerdict(model.verdict, overloadOf(model), model.topology.master);
       host.dataset['state'] = model.verdict.state;
       // Screen readers announce every redraw.
       const key = JSON.stringify(text);

@@ -321,6 +321,8 @@ export interface Fault {
   /** The master when the fault began. */
   readonly oldMaster: string | null;
   readonly targetsMaster: boolean;
+  /** The number of the latest failover before the result. A later one was not caused by this fault. */
+  readonly failover?: number;
   /** Time from the fault until the resolver moved the clients. */
   readonly movedMs?: number;
   /** Whether the target was repaired, in which case there may be no failover. */

@@ -54,6 +54,11 @@ test.each<{ title: string; steps: readonly Step[]; expected: object }>([
     expected: { state: 'final', master: 'b', fault: { movedMs: 1210 } },
   },
   {
+    title: 'a failover after the result is not part of it',
+    steps: [...killed, moved, settled('b'), sample, { ...moved, failover: 2 }, settled('c')],
+    expected: { state: 'final', master: 'b', fault: { failover: 1 } },
+  },
+  {
     title: 'the repair of another server does not end the fault',
     steps: [...frozen, report(2, 'restart', 'c'), settled('a')],
     expected: { state: 'failing-over', fault: { repaired: false } },

@@ -1,5 +1,5 @@
 import { faultCatalog } from '../cluster/fault-catalog.ts';
-import type { Fault, FaultReport, LaneState, Topology, Verdict } from '../page/messages.ts';
+import type { Fault, FaultReport, LaneState, PhaseMessage, Topology, Verdict } from '../page/messages.ts';
 import type { Update } from '../page/page-events.ts';
 
 /** The state of the application at the time of an update. */
@@ -44,13 +44,19 @@ function updateFault(fault: Fault, update: Update): Fault {
       if (update.id === fault.report.id) return { ...fault, report: update };
       return isRepairOf(fault, update) ? { ...fault, repaired: true } : fault;
     case 'phase':
-      if (update.phase !== 'moved' || fault.movedMs !== undefined) return fault;
-      return { ...fault, movedMs: update.at - fault.begunAt };
+      return withPhase(fault, update);
     case 'samples':
       return update.stalled && !fault.stalled ? { ...fault, stalled: true } : fault;
     default:
       return fault;
   }
+}
+
+function withPhase(fault: Fault, { phase, at, failover }: PhaseMessage): Fault {
+  // A `down` may be a false alarm, and a demotion may belong to an earlier failover.
+  if (phase === 'down' || phase === 'demoted') return fault;
+  const isFirstMove = phase === 'moved' && fault.movedMs === undefined;
+  return { ...fault, failover, ...(isFirstMove && { movedMs: at - fault.begunAt }) };
 }
 
 function isRepairOf({ report }: Fault, { state, targets }: FaultReport): boolean {
