@@ -73,7 +73,7 @@ export class ClientConnection {
       dialQueue.remove(this);
       this.#countHeldBytes();
       this.#limitReplies();
-      if (!socket.writableEnded && !socket.destroyed && stream.pending > stream.unsent) stats.cut++;
+      if (!socket.writableEnded && !socket.destroyed && stream.hasStartedCommands) stats.cut++;
       closeClient(socket);
     });
   }
@@ -162,9 +162,9 @@ export class ClientConnection {
    * A new connection may be refused without one, as Redis does.
    */
   get #mayReplyWithError(): boolean {
-    const { queuedBytes, pending, unsent, unreadBytes, isInsideMessage } = this.#stream;
+    const { queuedBytes, hasStartedCommands, unreadBytes, isInsideMessage } = this.#stream;
     if (isInsideMessage) return false;
-    return !this.#hasConnected || (queuedBytes > 0 && pending === unsent && unreadBytes === 0);
+    return !this.#hasConnected || (queuedBytes > 0 && !hasStartedCommands && unreadBytes === 0);
   }
 
   #refuse(reason: string): void {
