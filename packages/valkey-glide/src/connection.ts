@@ -98,6 +98,8 @@ export class Connection {
 
   async #createClient(): Promise<GlideClient> {
     const { signal } = this.#closing;
+    if ((Reflect.get(this.#options, 'role') || 'master') !== 'master')
+      throw invalid('GLIDE has no option `role`. To read from a replica, set `readFrom` or `readReplicas`.');
     const master = await this.resolver.master({ signal });
     await this.#checkTls();
     const port = await this.#listener.listen();

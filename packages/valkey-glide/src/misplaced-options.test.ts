@@ -1,5 +1,5 @@
 import { clientOptionNames } from '@switchmaster/core/internal';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { createGlideClient, type GlideOptions } from './index.ts';
 
 const deployment = { name: 'mymaster', sentinels: [] };
@@ -31,9 +31,14 @@ test.each([
   expect(() => createGlideClient({ ...deployment, [name]: 2 })).toThrow(advice);
 });
 
-test.each([
-  [{ role: 'replica' }, 'set `readFrom` or `readReplicas`'],
-  [{ node: { tls: true } }, '`node` cannot be applied'],
-])('%j in the second argument is refused', (options, message) => {
-  expect(() => createGlideClient('redis://127.0.0.1:1', options as object)).toThrow(message);
+test('`node.tls` in the second argument is refused', () => {
+  expect(() => createGlideClient('redis://127.0.0.1:1', { node: { tls: true } } as object)).toThrow(
+    '`node` cannot be applied',
+  );
+});
+
+test("with `role: 'replica'`, no command is sent to the master", async () => {
+  const client = createGlideClient('redis://127.0.0.1:1', { role: 'replica' } as object);
+  onTestFinished(() => client.close());
+  await expect(client.set('key', 'value')).rejects.toThrow('set `readFrom` or `readReplicas`');
 });

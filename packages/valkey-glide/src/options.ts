@@ -53,11 +53,6 @@ export function streamOptionsOf(options: GlideOptions): AdapterStreamOptions & {
     const message = `The resolver decides where to connect, so leave out \`${given}\`. To rewrite addresses, use its \`mapAddress\`.`;
     throw new SwitchmasterError('INVALID_OPTION', message);
   }
-  if ((Reflect.get(options, 'role') || 'master') !== 'master')
-    throw new SwitchmasterError(
-      'INVALID_OPTION',
-      'GLIDE has no option `role`. To read from a replica, set `readFrom` or `readReplicas`.',
-    );
   const { durable, readReplicas, readFrom = 'primary', clientAz } = options;
   return {
     reconnect: true,
