@@ -102,3 +102,15 @@ it('a failed lookup is reported as DNS', async () => {
     ),
   );
 });
+
+it('a lookup that fails with a numeric `code` is retried', async () => {
+  await using fakes = await startFakes({ sentinels: 1 });
+  let calls = 0;
+  const lookup: LookupFunction = (_, __, callback) =>
+    callback(calls++ === 0 ? (new DOMException('Timed out.', 'TimeoutError') as Error) : null, loopback, 4);
+  await using resolver = fastResolver({ sentinels: byName(fakes), sentinel: { lookup } });
+  const recorder = new Recorder(resolver);
+
+  await resolver.master(within(20_000));
+  expect(recorder.events.error.join()).toContain('DNS lookup of sentinel.test failed: Timed out.');
+});

@@ -1,3 +1,4 @@
+import type { LookupFunction } from 'node:net';
 import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { beforeEach, expect, it } from 'vitest';
@@ -25,6 +26,18 @@ it.each([
   expect(now() - hungAt).toBeGreaterThan(4500);
   expect(nodes.seen.calls.at(-1)).toMatch(/^move cache\.test/);
   expect(nodes.seen.events.switch).toHaveLength(switches);
+});
+
+it('the last address of a name is used after a lookup has hung for 5 s', async () => {
+  const node = await startNode(1, 0);
+  let lookups = 0;
+  const lookup: LookupFunction = (_name, _options, done) =>
+    void (lookups++ === 0 && done(null, node.host, 4));
+  const nodes = new NamedNodes([node], { node: { lookup }, connectTimeoutMs: 300 });
+  await nodes.usesMaster(nodes.name);
+  const startedAt = now();
+  expect((await nodes.connect()).remoteAddress).toBe(node.host);
+  expect(now() - startedAt).toBeGreaterThan(4500);
 });
 
 it('a handover behind a host name is measured as lossless', async () => {

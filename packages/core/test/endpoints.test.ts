@@ -1,7 +1,14 @@
 import { once } from 'node:events';
 import { connect, type LookupFunction } from 'node:net';
 import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
-import { eventually, selfSignedCertificate, startProxy, until, type FakeNode } from '@switchmaster/testing';
+import {
+  eventually,
+  selfSignedCertificate,
+  startFakeNode,
+  startProxy,
+  until,
+  type FakeNode,
+} from '@switchmaster/testing';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { FollowingConnection } from '../src/adapter/index.ts';
 import {
@@ -169,11 +176,34 @@ describe('a host name', () => {
     expect(nodes.resolver.replicas()).toMatchObject([addressOnly(b)]);
   });
 
-  it('is not awaited for longer than the connect timeout', async () => {
+  it('that leads to equal masters uses the first, whichever replies first', async () => {
+    const [a, b] = await startNodes();
+    a.delay('role', 50);
+    const nodes = new NamedNodes([a, b], { discoveryTimeoutMs: 20_000 });
+    expect((await nodes.connect()).remoteAddress).toBe(a.host);
+  });
+
+  it('is resolved with `tls.lookup`', async () => {
+    const tls = selfSignedCertificate({ hosts: ['cache.test'] });
+    await using server = await startFakeNode({ host: loopback, tls });
+    const lookup: LookupFunction = (_name, _options, done) => done(null, loopback, 4);
+    const unused: LookupFunction = (_name, _options, done) => done(new Error('wrong function'), []);
+    const nodes = new NamedNodes([server], { node: { lookup: unused, tls: { ca: tls.ca, lookup } } });
+    expect((await nodes.connect()).remoteAddress).toBe(loopback);
+  });
+
+  it('that cannot be resolved sends no client to another process at its last address', async () => {
     const [a] = await startNodes();
-    let lookups = 0;
-    const lookup: LookupFunction = (_name, _options, done) => void (lookups++ === 0 && done(null, a.host, 4));
-    const nodes = new NamedNodes([a], { node: { lookup }, connectTimeoutMs: 300 });
+    const nodes = new NamedNodes([a]);
+    await nodes.connect();
+    nodes.records = [];
+    await nodes.afterPoll();
+    await a.close();
+    await startNode(1, a.port, { runId: 'other' });
+    await eventually(() =>
+      expect(nodes.connect({ attempt: {} })).rejects.toThrow(/run ID has changed|no reply/),
+    );
+    nodes.records = [a];
     expect((await nodes.connect()).remoteAddress).toBe(a.host);
   });
 
@@ -366,6 +396,18 @@ describe("a replica's master", () => {
     expect((await nodes.connect({ role: 'replica' })).remoteAddress).toBe(b.host);
   });
 
+  it('serves no new reader once its endpoint has moved on to a replica', async () => {
+    const [a, b] = await startNodes();
+    replicate(b, a);
+    await using balancer = await startProxy({ host: a.host, to: addressOnly(a) });
+    const nodes = new NamedNodes([balancer]);
+    await nodes.usesMaster(nodes.name);
+    await nodes.afterPoll();
+    balancer.to = addressOnly(b);
+    const reader = await nodes.connect({ role: 'replica' });
+    expect(await sendCommand(reader, '*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv')).toContain('-READONLY');
+  });
+
   it('is not followed if the master in use has only failed', async () => {
     const [a, b, c] = await startNodes();
     replicate(b, c);
@@ -375,6 +417,26 @@ describe("a replica's master", () => {
     await until(() => !nodes.resolver.topology.verified);
     await nodes.afterPoll();
     expect([c.accepted, nodes.seen.calls]).toEqual([0, []]);
+  });
+
+  it('is found at the end of a chain, if the last replica replies first', async () => {
+    const [a, b, c] = await startNodes();
+    replicate(b, a);
+    replicate(c, b);
+    b.delay('role', 50);
+    const nodes = new NamedNodes([c], { nodes: [addressOnly(c), addressOnly(b)] });
+    expect((await nodes.connect()).remoteAddress).toBe(a.host);
+  });
+
+  it('is not used if the replica is Dragonfly, which still serves readers', async () => {
+    const [a, b] = await startNodes();
+    replicate(b, a);
+    b.reply('info', '$26\r\ndragonfly_version:df-1.0\r\n\r\n');
+    const nodes = new NamedNodes([b]);
+    expect((await nodes.connect({ role: 'replica' })).remoteAddress).toBe(b.host);
+    await eventually(() => expect(nodes.resolver.diagnose()?.message).toContain('admin port'));
+    await expect(nodes.connect({ attempt: {} })).rejects.toThrow('admin port');
+    expect(a.accepted).toBe(0);
   });
 
   it('is not used if it has another replication ID', async () => {

@@ -29,7 +29,7 @@ export function replicate(replica: FakeNode, master: Address): void {
 }
 
 export class NamedNodes {
-  /** What the name resolves to. Without a record, the lookup fails. */
+  /** What the name resolves to. Without a record, the lookup fails temporarily. */
   records: readonly Address[];
   readonly name: Address;
   readonly resolver: Resolver;
@@ -45,7 +45,7 @@ export class NamedNodes {
     const lookup: LookupFunction = (_name, _options, callback) => {
       this.#lookups += 1;
       callback(
-        null,
+        this.records.length > 0 ? null : Object.assign(new Error('no reply'), { code: 'EAI_AGAIN' }),
         this.records.map(({ host }) => ({ address: host, family: 4 })),
       );
     };

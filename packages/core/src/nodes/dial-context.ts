@@ -71,9 +71,10 @@ export async function dialAndCheckRole(
   query: typeof queryRole = queryRole,
 ): Promise<DialSuccess | DialFailure> {
   const known = context.endpoint(address);
-  const endpoint = known.resolve ? { ...known, ...(await known.resolve(signal)) } : known;
+  let endpoint = known;
   let connection: Connection | undefined;
   try {
+    if (known.resolve) endpoint = { ...known, ...(await known.resolve(signal)) };
     connection = await openNodeForQuery(endpoint, signal);
     const role = await query(connection, endpoint);
     // The query sends nothing if the node has denied all of its commands.
@@ -92,6 +93,7 @@ export async function dialMaster(
   context: DialContext,
   address: NodeAddress,
   signal: AbortSignal,
+  role: ConnectRole = 'master',
 ): Promise<DialSuccess | DialFailure> {
   const result =
     (await context.takeSpare(address, signal)) ?? (await dialAndCheckRole(context, address, signal));
@@ -109,8 +111,11 @@ export async function dialMaster(
     result.connection.release();
     return tryAgain;
   }
-  result.connection.destroy();
+  // Without Sentinel, a reader endpoint can move on to a replica while the monitor stays on the master.
+  const servesReads = result.endpoint.isStandalone && result.role.kind === 'replica' && result.role.linkUp;
   if (!signal.aborted) context.suspect(address);
+  if (role === 'replica' && servesReads) return result;
+  result.connection.destroy();
   return { error: roleMismatchError(address) };
 }
 

@@ -59,7 +59,7 @@ export interface NodeEndpoint extends RetriedEndpoint {
   readonly select?: ((open: () => Promise<Connection>) => Promise<Connection>) | undefined;
   /** The configured replica that names this node as its master, if no configured address leads to this node. */
   readonly knownOnlyFrom?: () => NodeAddress | undefined;
-  /** The endpoint for a client's new connection, if a host name may lead to another IP address by now. */
+  /** The endpoint for a client's new connection, if a configured address may lead to another server by now. */
   readonly resolve?: (signal: AbortSignal) => Promise<NodeEndpoint>;
 }
 
@@ -67,6 +67,13 @@ export interface NodeEndpoint extends RetriedEndpoint {
 const instances = new WeakMap<Connection, Instance>();
 
 const peekedRoles = new WeakMap<Connection, NodeRole>();
+
+const dragonflyConnections = new WeakSet<Connection>();
+
+/** Known once {@link queryRole} has read the run ID. */
+export function isDragonfly(connection: Connection): boolean {
+  return dragonflyConnections.has(connection);
+}
 
 /** Queries the role for `select`. The {@link queryRole} that follows `openNode()` reuses the reply. */
 export async function peekRole(connection: Connection, endpoint: Endpoint): Promise<NodeRole> {
@@ -95,6 +102,7 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
     if (role === undefined) throw notANodeError(endpoint, Array.isArray(reply) && reply[0] !== 'sentinel');
     const instance = known ?? parseInstance(typeof info === 'string' ? info : '', connection.peer, now());
     instances.set(connection, instance);
+    if (typeof info === 'string' && info.includes('dragonfly_version:')) dragonflyConnections.add(connection);
     if (!needsInstance) return role;
     verify?.({ ...role, instance });
     return { ...role, instance };

@@ -27,7 +27,7 @@ export async function selectReadNode(
   if (!knowsReplicas(context)) {
     const master = await context.master(signal);
     // The report that named the master may also have listed replicas.
-    if (!knowsReplicas(context)) return await dialMaster(context, master, signal);
+    if (!knowsReplicas(context)) return await dialMaster(context, master, signal, 'replica');
   }
   const { healthy, others } = context.readCandidates();
   const preferred = prefer && (await selectPreferredReplica(context, shuffled(healthy), prefer, signal));
@@ -35,7 +35,7 @@ export async function selectReadNode(
   const replica = await findReplica(context, [...shuffled(healthy), ...others], signal);
   if (replica.connection && context.fitnessOf(replica) === 'fit') return replica;
   const master = context.usableMaster();
-  const result = master ? await dialMaster(context, master, signal) : replica;
+  const result = master ? await dialMaster(context, master, signal, 'replica') : replica;
   if (!result.connection) return replica;
   if (result !== replica) replica.connection?.destroy();
   return result;

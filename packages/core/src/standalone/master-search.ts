@@ -19,8 +19,14 @@ export class MasterSearch {
   /** Whether the last search failed. Until a master replies, each further one opens only one connection. */
   #hasFailed = false;
   #hasFoundMaster = false;
-  /** The current master behind a load balancer. It is kept if another node reports the role `master` too. */
-  #masterRunId: string | undefined;
+  /** The run ID of the master in use, which is preferred if another node reports the role `master` too. */
+  readonly #inUse: () => string | undefined;
+  /** The last such run ID for which a search has found a replica, or nothing. */
+  #missing: string | undefined;
+
+  constructor(inUse: () => string | undefined) {
+    this.#inUse = inUse;
+  }
 
   /** Whether the address balances over a group that includes the master, so that it will lead to the next one too. */
   get coversMaster(): boolean {
@@ -40,19 +46,20 @@ export class MasterSearch {
       if (role === undefined || (role === 'loading' && !this.#isBalanced)) return connection;
       if (runId !== undefined && runIds.add(runId).size > 1) this.#isBalanced = true;
       const isLast = count >= (runId && !this.#isBalanced ? maxConnectionsToOneNode : maxConnections);
-      if (isLast || (role !== 'master' && runId === this.#masterRunId)) this.#masterRunId = undefined;
-      if (role === 'master' && this.#accept(runId)) return connection;
+      const inUse = this.#inUse();
+      if (isLast || runId === inUse) this.#missing = role === 'master' && runId === inUse ? undefined : inUse;
+      const isOther = this.#isBalanced && runId !== (inUse ?? runId) && inUse !== this.#missing;
+      if (role === 'master' && !isOther) return this.#accept(connection);
       this.#hasFailed ||= isLast;
       if (this.#hasFailed || !isWanted()) return connection;
       connection.destroy();
     }
   }
 
-  #accept(runId: string | undefined): boolean {
-    if (this.#isBalanced && runId !== (this.#masterRunId ??= runId)) return false;
+  #accept(connection: Connection): Connection {
     this.#hasFailed = false;
     this.#hasFoundMaster = true;
-    return true;
+    return connection;
   }
 }
 

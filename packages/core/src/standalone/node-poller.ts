@@ -1,34 +1,24 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { sleep } from '../clock.ts';
-import { nodeFailure, openNode, queryRole, type NodeEndpoint } from '../nodes/node.ts';
+import { isDragonfly, nodeFailure, openNode, queryRole, type NodeEndpoint } from '../nodes/node.ts';
 import type { Connection } from '../wire/connection.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { SlowConnections } from '../wire/slow/slow-connections.ts';
 import type { HostNames } from './host-names.ts';
 import { MasterSearch } from './master-search.ts';
-import { routeKey, type NodeReport, type Route } from './node-reports.ts';
+import type { MasterInUse } from './master-in-use.ts';
+import { asStranger, hasOtherRunId, isMaster, routeKey } from './node-reports.ts';
+import type { NodeReport, Route, Target } from './node-reports.ts';
 import { closesOnRole, isDisconnect, PingOnlyFallbacks } from './ping-only.ts';
-import { queryReplicationIds } from './replication-ids.ts';
+import { asMasterOf, queryReplicationIds } from './replication-ids.ts';
+import { followAny } from './select-master.ts';
 import type { ParsedNodeSetOptions } from './types.ts';
-
-interface QueryContext {
-  /** Whether a replica's master may have to be followed. */
-  needsMaster(): boolean;
-  /** Whether to search for a master behind this route, if it leads to a replica. */
-  wantsMasterAt(route: Route): boolean;
-}
-
-const forMaster: QueryContext = { needsMaster: () => false, wantsMasterAt: () => true };
-
-/** What a poll depends on. It is read while the poll runs. */
-export interface PollContext extends QueryContext {
-  /** The master in use, unless its monitor shows that it works. It is polled even if no configured address leads to it. */
-  readonly doubtful: Route | undefined;
-  onMasterFound(): void;
-}
 
 /** Queries the role at every address of every node, and remembers how each address has to be used. */
 export class NodePoller {
+  /** Those of the last poll, in the order of the nodes and of the DNS answers. */
+  reports: readonly NodeReport[] = [];
+  readonly #master: MasterInUse;
   readonly #options: ParsedNodeSetOptions;
   readonly #hostNames: HostNames;
   readonly #closing: AbortSignal;
@@ -37,44 +27,64 @@ export class NodePoller {
   readonly #pingOnly = new Set<string>();
   /** By route key. */
   readonly #searches = new Map<string, MasterSearch>();
+  readonly #checks = new Map<string, Promise<NodeReport>>();
 
-  constructor(options: ParsedNodeSetOptions, hostNames: HostNames, closing: AbortSignal) {
+  constructor(options: ParsedNodeSetOptions, names: HostNames, master: MasterInUse, closing: AbortSignal) {
     this.#options = options;
-    this.#hostNames = hostNames;
+    this.#hostNames = names;
+    this.#master = master;
     this.#closing = closing;
     this.#slowConnections = new SlowConnections(closing);
   }
 
   /** After the first master has replied, waits at most `discoveryTimeoutMs` for the other nodes. */
-  async poll(context: PollContext): Promise<NodeReport[]> {
-    const reports: NodeReport[] = [];
-    const queried = new Set<string>();
+  async poll(): Promise<readonly NodeReport[]> {
+    const { addresses, discoveryTimeoutMs } = this.#options;
+    const queries = new Map<string, Promise<NodeReport>>();
+    const rows: NodeReport[][] = [];
     const finished = new AbortController();
     let startGracePeriod = (): void => {};
     const gracePeriod = new Promise<void>((resolve) => (startGracePeriod = resolve)).then(() =>
-      sleep(this.#options.discoveryTimeoutMs, finished.signal),
+      sleep(discoveryTimeoutMs, finished.signal),
     );
-    const query = async (route: Route): Promise<void> => {
-      if (queried.has(routeKey(route))) return;
-      queried.add(routeKey(route));
-      const report = await this.query(route, context);
-      reports.push(report);
-      if (report.role.kind !== 'master') return;
-      context.onMasterFound();
+    const query = async (target: Target, row: number, column: number): Promise<void> => {
+      const pending = queries.get(routeKey(target)) ?? this.#query(target, false);
+      queries.set(routeKey(target), pending);
+      const report = { ...(await pending), isListed: target.isListed };
+      (rows[row] ??= [])[column] = report;
+      this.#hostNames.recordRunId(report);
+      if (!report.isListed || !isMaster(report)) return;
+      this.#master.isFound = true;
       startGracePeriod();
     };
-    const queryAll = async (node: NodeAddress): Promise<void> => {
-      const addresses = await this.#hostNames.resolve(node, this.#closing).catch((error: unknown) => {
-        reports.push({ node, address: node, role: { kind: 'unreachable', error: error as Error } });
-        return [];
-      });
-      await Promise.all(addresses.map((address) => query({ node, address })));
-    };
-    const all = this.#options.addresses.map(queryAll);
-    if (context.doubtful) all.push(query(context.doubtful));
+    const all: Promise<unknown>[] = addresses.map(async (node, row) => {
+      const targets = await this.#hostNames.resolve(node);
+      await Promise.all(targets.map((target, column) => query(target, row, column)));
+    });
+    // Unless its monitor shows that the master in use works, it is polled even if no configured address leads to it.
+    const { current, isUp } = this.#master;
+    if (current && !isUp) all.push(query(current, addresses.length, 0));
     await Promise.race([Promise.all(all), gracePeriod]);
     finished.abort();
-    return [...reports];
+    return (this.reports = rows.flat().filter((report) => queries.delete(routeKey(report))));
+  }
+
+  /** Queries a server for new connections, which share the query. It must have the target's run ID, and be the master of `replica`. */
+  async check(target: Target, replica?: NodeReport): Promise<NodeReport> {
+    const key = `${routeKey(target)} ${replica?.replicationId}`;
+    const pending = this.#checks.get(key) ?? this.#query(target, true, replica);
+    this.#checks.set(key, pending);
+    const report = { ...(await pending), isListed: target.isListed };
+    this.#checks.delete(key);
+    this.#hostNames.recordRunId(report);
+    return hasOtherRunId(report, target) ? asStranger(report) : report;
+  }
+
+  /** Queries the master of one of these replicas, also through replicas in between, which can form a cycle. */
+  async follow(replicas: readonly NodeReport[], hops = 4): Promise<NodeReport | undefined> {
+    const next = hops > 0 ? followAny(replicas, replicas) : undefined;
+    const report = next && (await this.check(next.master, next.replica));
+    return report?.role.kind === 'replica' ? await this.follow([report], hops - 1) : report;
   }
 
   /** See {@link MasterSearch.coversMaster}. */
@@ -82,8 +92,10 @@ export class NodePoller {
     return this.#searches.get(this.#keyOf(route))?.coversMaster ?? false;
   }
 
-  /** Connections reach the master, and not another node behind the same address, while `isWanted()` is true. */
-  endpointFor(route: Route, base: Endpoint, isWanted: () => boolean): NodeEndpoint {
+  /** Connections reach the master, and not another node behind the same address, unless it is known to be elsewhere. */
+  endpointFor(route: Route, base: Endpoint, isForMaster = false): NodeEndpoint {
+    const master = this.#master;
+    const isWanted = (): boolean => isForMaster || !master.isFound || master.isAt(route);
     const key = this.#keyOf(route);
     const endpoint: Endpoint = {
       ...base,
@@ -93,27 +105,29 @@ export class NodePoller {
       isStandalone: true,
       mayBeBalanced: () => true,
     };
-    const search = this.#searches.get(key) ?? new MasterSearch();
+    const search = this.#searches.get(key) ?? new MasterSearch(() => master.current?.runId);
     this.#searches.set(key, search);
     return { ...endpoint, select: (open) => search.run(endpoint, open, isWanted) };
   }
 
-  async query({ node, address }: Route, context: QueryContext = forMaster): Promise<NodeReport> {
-    const route = { node, address };
-    const base = endpointAt(address, 'node', this.#options.server, this.#options);
+  async #query(target: Target, isForMaster: boolean, replica?: NodeReport): Promise<NodeReport> {
+    const route = { node: target.node, address: target.address };
+    if (target.role) return { ...route, role: target.role };
+    const base = endpointAt(route.address, 'node', this.#options.server, this.#options);
     const endpoint = {
-      ...this.endpointFor(route, base, () => context.wantsMasterAt(route)),
+      ...this.endpointFor(route, base, isForMaster),
       slowConnections: this.#slowConnections,
     };
     let connection: Connection | undefined;
     try {
-      connection = await openNode(endpoint, this.#closing);
+      connection = await openNode(replica ? asMasterOf(replica, endpoint) : endpoint, this.#closing);
       const role = await queryRole(connection, endpoint);
-      const mayBeFollowed = role.kind === 'replica' && role.linkUp && context.needsMaster();
-      const replicationIds = mayBeFollowed ? await queryReplicationIds(connection, endpoint) : undefined;
+      const report = { ...route, role, runId: role.instance?.runId, isDragonfly: isDragonfly(connection) };
+      const mayBeFollowed = role.kind === 'replica' && role.linkUp && !report.isDragonfly;
+      const [replicationId] = mayBeFollowed ? await queryReplicationIds(connection, endpoint) : [];
       // After a replica's reply, only a new connection can reach the master through a load balancer.
       if (role.kind === 'master') connection.release();
-      return { ...route, role, runId: role.instance?.runId, replicationIds };
+      return { ...report, replicationId };
     } catch (error) {
       // After an outage, another kind of server may have the address.
       const wasPingOnly = this.#pingOnly.delete(this.#keyOf(route));
@@ -123,7 +137,7 @@ export class NodePoller {
         return { ...route, role: { kind: 'unreachable', error: failure } };
       }
       this.#pingOnly.add(this.#keyOf(route));
-      return await this.query(route, context);
+      return await this.#query(route, isForMaster, replica);
     } finally {
       connection?.destroy();
     }

@@ -9,7 +9,7 @@ const [a, b, ip] = ['a', 'b', '10.0.0.1'].map((host) => ({ host, port: 6379 })) 
   NodeAddress,
 ];
 const replica = (node: NodeAddress, address = node, runId?: string): NodeReport => ({
-  ...{ node, address, runId },
+  ...{ node, address, runId, isListed: true },
   role: { kind: 'replica', of: undefined, linkUp: true, offset: 0 },
 });
 const unreachable = (node: NodeAddress, error = new Error('connect ECONNREFUSED')): NodeReport => ({

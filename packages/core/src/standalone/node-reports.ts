@@ -12,12 +12,24 @@ export interface Route {
   readonly address: NodeAddress;
 }
 
-/** The role that a node reported, or the error of the query. */
-export interface NodeReport extends Route {
-  readonly role: NodeRole | Unreachable;
+/** A route, and what is known about its server. */
+export interface Target extends Route {
+  /** The role that the node reported, or the error of the lookup or the query. */
+  readonly role?: NodeRole | Unreachable;
   readonly runId?: string | undefined;
-  /** A replica's, if its master may have to be followed. */
-  readonly replicationIds?: readonly string[] | undefined;
+  /** Whether a configured address has just led there. Otherwise the route is remembered, or a replica has named it. */
+  readonly isListed?: boolean | undefined;
+}
+
+export interface NodeReport extends Target {
+  readonly role: NodeRole | Unreachable;
+  /** That of a replica whose link is up. */
+  readonly replicationId?: string | undefined;
+  readonly isDragonfly?: boolean;
+}
+
+export function isMaster({ role }: Target): boolean {
+  return role?.kind === 'master';
 }
 
 export function routeKey({ node, address }: Route): string {
@@ -29,8 +41,19 @@ export function sameRoute(a: Route, b: Route): boolean {
 }
 
 /** Without a run ID, nothing is known. */
-export function hasSameRunId(a: Pick<NodeReport, 'runId'>, b: Pick<NodeReport, 'runId'>): boolean {
+export function hasSameRunId(a: Pick<Target, 'runId'>, b: Pick<Target, 'runId'>): boolean {
   return a.runId !== undefined && a.runId === b.runId;
+}
+
+export function hasOtherRunId(a: Pick<Target, 'runId'>, b: Pick<Target, 'runId'>): boolean {
+  return a.runId !== undefined && b.runId !== undefined && a.runId !== b.runId;
+}
+
+/** The report for a remembered address at which another process has replied. */
+export function asStranger({ node, address }: Route): NodeReport {
+  const message = `The connection to node ${formatAddress(address)} reached the wrong server: its run ID has changed, and no configured address leads there now. Check the DNS records of \`nodes\`.`;
+  const error = new SwitchmasterError('MASTER_UNREACHABLE', message);
+  return { node, address, role: { kind: 'unreachable', error } };
 }
 
 /**
@@ -42,7 +65,7 @@ export function listReplicas(reports: readonly NodeReport[], master?: Route): Re
     reports.some((one) => sameAddress(one.address, report.address) && isOtherServer(one, report));
   const byAddress = new Map(
     reports.flatMap((report) => {
-      if (master && sameRoute(report, master)) return [];
+      if (!report.isListed || (master && sameRoute(report, master))) return [];
       const address = isShared(report) ? report.node : report.address;
       return report.role.kind === 'replica' ? [[addressKey(address), { address, role: report.role }]] : [];
     }),

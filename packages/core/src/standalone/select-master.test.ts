@@ -23,7 +23,12 @@ const refused = failure(new SwitchmasterError('MASTER_UNREACHABLE', 'ECONNREFUSE
 const silent = failure(new SwitchmasterError('TIMED_OUT', 'No reply.'));
 const busy = failure(markBusy(new SwitchmasterError('MASTER_UNREACHABLE', 'BUSY')));
 
-const says = (from: Route, role: Role, runId?: string): NodeReport => ({ ...from, role, runId });
+const says = (from: Route, role: Role, runId?: string): NodeReport => ({
+  ...from,
+  role,
+  runId,
+  isListed: true,
+});
 
 function select(reports: readonly NodeReport[], current?: CurrentMaster): string {
   const selection = selectMaster(reports, current);
@@ -35,6 +40,8 @@ function select(reports: readonly NodeReport[], current?: CurrentMaster): string
 it.each<[string, NodeReport[], string]>([
   ['the node with the role master', [says(a, replicaOf('c')), says(b, master())], 'use b 10.0.0.2'],
   ['the highest offset among several masters', [says(a, master(1)), says(b, master(2))], 'use b 10.0.0.2'],
+  ['the first of equal masters', [says(b, master()), says(a, master())], 'use b 10.0.0.2'],
+  ['the master at the end of a chain', [says(a, replicaOf('10.0.0.2')), says(b, replicaOf('c'))], 'follow c'],
   ['the master of a replica', [says(a, replicaOf('c'))], 'follow c'],
   [
     'a configured node under its name',
@@ -51,6 +58,7 @@ describe('the master in use', () => {
   const other = says(b, master(9));
   const moved = says(a2, master(), '2');
   const long = { monitored: silent, silentMs: maxSilenceMs };
+  const retired = { isConfigured: false, isRetired: true };
   const crashed = { monitored: refused, hasClients: false };
 
   it.each<[string, Partial<CurrentMaster>, NodeReport[], string]>([
@@ -71,17 +79,19 @@ describe('the master in use', () => {
     ],
     ['is kept if one writer is left', { writers: new Set(['1', '2']) }, [moved], 'keep'],
     ['is kept if one writer may be left', { writers: new Set([undefined, '2']) }, [moved], 'keep'],
+    ['is kept if only DNS leads readers elsewhere', { ...retired, readers: new Set(['3']) }, [moved], 'keep'],
+    ['is kept without clients', { isRetired: true }, [moved], 'keep'],
+    ['is left without clients if it was named and is retired', retired, [moved], 'use a 10.0.1.1'],
     [
-      'is kept if only DNS leads readers elsewhere',
-      { readers: new Set(['3']), isConfigured: false },
+      'is kept for its writers although it is retired',
+      { ...retired, writers: new Set(['1']) },
       [moved],
       'keep',
     ],
-    ['is kept without clients', { isConfigured: false }, [moved], 'keep'],
     ['is kept for readers', { readers: new Set(['2']) }, [moved], 'keep'],
     [
       'is left if the replica that has named it is promoted',
-      { readers: new Set(['2']), isConfigured: false },
+      { ...retired, readers: new Set(['2']) },
       [moved],
       'use a 10.0.1.1',
     ],
@@ -155,6 +165,7 @@ describe('the master in use', () => {
     const healthy = {
       runId: '1',
       isConfigured: true,
+      isRetired: false,
       monitored: master(),
       wasDemoted: false,
       hasClients: true,

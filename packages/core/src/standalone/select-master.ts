@@ -1,7 +1,8 @@
 import { sameAddress } from '../address.ts';
 import { isSilence } from '../errors.ts';
 import { isBusy } from '../nodes/busy.ts';
-import { hasSameRunId, sameRoute, type NodeReport, type Route } from './node-reports.ts';
+import { hasOtherRunId, hasSameRunId, sameRoute, type NodeReport, type Route } from './node-reports.ts';
+import type { Master } from './select-route.ts';
 
 /*
  * Leaving a master that works loses or repeats writes. So only its own state makes it replaceable, and nothing that DNS or
@@ -12,10 +13,7 @@ import { hasSameRunId, sameRoute, type NodeReport, type Route } from './node-rep
 export const maxSilenceMs = 5000;
 
 /** The master in use, and what its established connections show. */
-export interface CurrentMaster extends Route {
-  readonly runId: string | undefined;
-  /** `false` if it is known only from a replica. */
-  readonly isConfigured: boolean;
+export interface CurrentMaster extends Master {
   /** The last result of its monitor, which keeps one connection open. */
   readonly monitored: NodeReport['role'] | undefined;
   /** Whether its last reply had the role `replica`. */
@@ -38,12 +36,14 @@ export interface CurrentMaster extends Route {
 export type Selection =
   | { readonly action: 'keep' | 'wait' }
   | { readonly action: 'use'; readonly master: NodeReport }
-  | { readonly action: 'follow'; readonly master: Route; readonly replica: NodeReport };
+  | Following;
+
+type Following = { readonly action: 'follow'; readonly master: Route; readonly replica: NodeReport };
 
 const keep: Selection = { action: 'keep' };
 const wait: Selection = { action: 'wait' };
 
-/** Selects the master from the reports of one poll. Among several, the highest replication offset wins. */
+/** Selects the master from the reports of one poll. Among several, the highest replication offset wins, and then the first. */
 export function selectMaster(reports: readonly NodeReport[], current: CurrentMaster | undefined): Selection {
   if (current === undefined) return useBest(reports) ?? followAny(reports, reports) ?? wait;
   const own = reports.filter((report) => sameRoute(report, current));
@@ -80,14 +80,16 @@ function isRefusal(role: NodeReport['role'] | undefined): boolean {
 }
 
 /**
- * A master that neither DNS nor a writer leads to is not in use. It is left for the server that the writers have reached by
- * themselves. If there are only readers, a master that their replica has named is left once that replica is promoted.
+ * A master that neither its endpoint nor a writer leads to is not in use. It is left for the server that the writers have
+ * reached by themselves. Without writers, one that a replica has named is left once it is retired. However, an outdated
+ * record that leads to a master must not disturb readers that are all on replicas.
  */
 function isUsedInstead(current: CurrentMaster, report: NodeReport): boolean {
-  const { runId, writers, readers, isConfigured } = current;
-  if (runId === undefined || report.runId === undefined || report.runId === runId) return false;
-  if (writers.has(runId) || writers.has(undefined)) return false;
-  return writers.size > 0 ? writers.has(report.runId) : !isConfigured && readers.has(report.runId);
+  const { runId, writers, readers } = current;
+  if (!hasOtherRunId(current, report) || writers.has(runId) || writers.has(undefined)) return false;
+  if (writers.size > 0) return writers.has(report.runId);
+  if (current.isConfigured || !current.isRetired) return false;
+  return !report.isListed || readers.size === 0 || readers.has(runId) || readers.has(report.runId);
 }
 
 function isOtherRouteTo(current: CurrentMaster, report: NodeReport): boolean {
@@ -101,14 +103,18 @@ function useBest(reports: readonly NodeReport[]): Selection | undefined {
   return best && { action: 'use', master: best.master };
 }
 
-/** A configured node keeps its name, whatever the replica calls it. */
-function followAny(replicas: readonly NodeReport[], reports: readonly NodeReport[]): Selection | undefined {
-  for (const replica of replicas) {
+/** A configured node keeps its name, whatever the replica calls it. A replica of another replica comes last. */
+export function followAny(
+  replicas: readonly NodeReport[],
+  all: readonly NodeReport[],
+): Following | undefined {
+  const options = replicas.flatMap((replica) => {
     const of = replica.role.kind === 'replica' && replica.role.linkUp ? replica.role.of : undefined;
-    if (of === undefined) continue;
-    const { node = of, address = of } =
-      reports.find((one) => sameAddress(one.node, of) || sameAddress(one.address, of)) ?? {};
-    return { action: 'follow', master: { node, address }, replica };
-  }
-  return undefined;
+    if (of === undefined) return [];
+    const named = all.find((one) => sameAddress(one.node, of) || sameAddress(one.address, of));
+    const { node = of, address = of } = named ?? {};
+    return [{ master: { node, address }, replica, isChained: named?.role.kind === 'replica' }];
+  });
+  const best = options.find(({ isChained }) => !isChained) ?? options[0];
+  return best && { action: 'follow', master: best.master, replica: best.replica };
 }

@@ -1,6 +1,7 @@
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import type { LookupFunction } from 'node:net';
 import { deadline, nextTick, now } from '../clock.ts';
+import type { ParsedServerOptions } from './dial.ts';
 import { enqueueLookup } from './lookup-queue.ts';
 
 /*
@@ -16,6 +17,9 @@ const lookupTimeoutMs = 5000;
 const abandonCustomAfterMs = 30_000;
 
 type Result = { readonly addresses: readonly LookupAddress[] } | { readonly error: Error };
+
+/** `startedAt` precedes the call if that has joined a running lookup. */
+type LookupResult = Result & { readonly startedAt: number };
 
 interface Lookup {
   readonly startedAt: number;
@@ -33,7 +37,7 @@ export function lookupHost(
   host: string,
   options: LookupOptions,
   custom: LookupFunction | undefined,
-  onResult: (result: Result) => void,
+  onResult: (result: LookupResult) => void,
 ): () => void {
   const lookups = lookupsOf(custom);
   const key = `${host} ${options.family ?? 0}`;
@@ -46,7 +50,7 @@ export function lookupHost(
   };
   const waiter = (result: Result): void => {
     stopWaiting();
-    onResult(result);
+    onResult({ ...result, startedAt: lookup.startedAt });
   };
   const cancelTimeout = deadline(lookupTimeoutMs, () => {
     lookup.hasTimedOut = true;
@@ -77,10 +81,35 @@ export function lookupHost(
   return stopWaiting;
 }
 
+/** Like {@link lookupHost}, with the `lookup` function that a connection to this server would use. */
+export function lookUpUntil(
+  signal: AbortSignal,
+  host: string,
+  { family, lookup, tls }: ParsedServerOptions,
+): Promise<LookupResult> {
+  const cancelled = (): LookupResult => ({ error: new Error('it is no longer used'), startedAt: now() });
+  if (signal.aborted) return Promise.resolve(cancelled());
+  return new Promise((resolve) => {
+    const onAbort = (): void => finish(cancelled());
+    const finish = (result: LookupResult): void => {
+      stopWaiting();
+      signal.removeEventListener('abort', onAbort);
+      resolve(result);
+    };
+    const stopWaiting = lookupHost(host, family ? { family } : {}, tls?.lookup ?? lookup, finish);
+    signal.addEventListener('abort', onAbort);
+  });
+}
+
 export class LookupTimeoutError extends Error {
   constructor(host: string) {
     super(`DNS lookup of ${host} timed out after ${lookupTimeoutMs} ms`);
   }
+}
+
+/** Whether DNS has replied that the name has no address. Any other failure may be temporary. */
+export function isNotFound({ code }: NodeJS.ErrnoException): boolean {
+  return code === 'ENOTFOUND' || code === 'ENODATA';
 }
 
 function lookupsOf(custom: LookupFunction | undefined): Map<string, Lookup> {
@@ -104,12 +133,14 @@ function start(
   const fail = (cause: unknown): void => {
     const message = `DNS lookup of ${host} failed: ${cause instanceof Error ? cause.message : String(cause)}`;
     const { code } = Object(cause) as NodeJS.ErrnoException;
-    done({ error: Object.assign(new Error(message, { cause }), { code }) });
+    // The code of a `DOMException` is a number.
+    const fields = typeof code === 'string' ? { code } : {};
+    done({ error: Object.assign(new Error(message, { cause }), fields) });
   };
   try {
     lookup(host, { ...options, all: true }, (error, found, family = 4) => {
       if (error) fail(error);
-      else if (found.length === 0) fail('no addresses found');
+      else if (found.length === 0) fail(Object.assign(new Error('no addresses found'), { code: 'ENODATA' }));
       // A custom function may ignore `all` and return a single address.
       else done({ addresses: typeof found === 'string' ? [{ address: found, family }] : found });
     });
