@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { Follower, Resolver } from '@switchmaster/core';
+import { defaultInternals, resolverBrand } from '@switchmaster/core/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Journal } from './journal/journal.ts';
 import type { StoreOptions } from './options.ts';
@@ -18,7 +19,7 @@ class Deployment {
 
   constructor(options: StoreOptions = {}) {
     const resolver = {
-      [Symbol.for('switchmaster.resolver')]: true,
+      [resolverBrand]: defaultInternals,
       topology: {},
       follow: (follower: Follower) => {
         this.#follower = follower;

@@ -5,6 +5,7 @@ import {
   type Resolver,
   type SwitchmasterErrorCode,
 } from '@switchmaster/core';
+import { defaultInternals, resolverBrand } from '@switchmaster/core/internal';
 import { createRedis } from '@switchmaster/ioredis';
 import { createClient } from '@switchmaster/node-redis';
 import { closedAddress, closedPort } from '@switchmaster/test-support/closed-port';
@@ -40,7 +41,7 @@ class Client extends EventEmitter {
 
 function resolverWith(code: SwitchmasterErrorCode, ...sentinels: string[]): Resolver {
   return {
-    [Symbol.for('switchmaster.resolver')]: true,
+    [resolverBrand]: defaultInternals,
     topology: { sentinels: sentinels.map((state) => ({ state })) },
     diagnose: () => new SwitchmasterError(code, 'No master'),
     follow: () => () => {},

@@ -66,19 +66,19 @@ export function throwIfAborted(signal: AbortSignal | undefined, diagnose: () => 
 
 /** An abort reason that makes the waiting call reject with the reason why there is no master. */
 export class GiveUpError extends Error {
-  override readonly name: string = 'PointlessError';
+  override readonly name: string = 'GiveUpError';
 }
 
 /** Whether `signal` has aborted because its caller has waited long enough, and may try again. */
 export function hasStoppedWaiting(signal: AbortSignal): boolean {
   const name = (signal.reason as Error | undefined)?.name;
-  return name === 'TimeoutError' || name === 'PointlessError';
+  return name === 'TimeoutError' || name === 'GiveUpError';
 }
 
 function abortError(signal: AbortSignal | undefined, diagnose: () => SwitchmasterError): Error {
   const reason = signal?.reason as Error | undefined;
-  // Compared by name because it may come from another copy of this package. For the same reason the name cannot change.
-  if (reason?.name === 'PointlessError') return diagnose();
+  // Compared by name because it may come from another copy of this package.
+  if (reason?.name === 'GiveUpError') return diagnose();
   if (reason?.name !== 'TimeoutError') return reason as Error;
   const { code, message, permanent } = diagnose();
   return new SwitchmasterError(code, `${toSentence(message)} The call timed out.`, {

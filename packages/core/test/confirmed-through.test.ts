@@ -1,7 +1,7 @@
 import { eventually } from '@switchmaster/testing';
 import { expect, test, vi } from 'vitest';
 import { now } from '../src/clock.ts';
-import { confirmedThroughOf } from '../src/cross-copy.ts';
+import { internalsOf } from '../src/resolver/internals.ts';
 import { MasterMonitor } from '../src/resolver/master-monitor.ts';
 import { assertNoLeaks, at, fastResolver, startFakes } from './support.ts';
 
@@ -15,7 +15,7 @@ test('results that are checked inside one event run the rules once', async () =>
   const times: number[] = [];
   const unsubscribe = resolver.on('topology', () => {
     unsubscribe();
-    for (let call = 0; call < 3; call++) times.push(confirmedThroughOf(resolver, master));
+    for (let call = 0; call < 3; call++) times.push(internalsOf(resolver).confirmedThrough(master));
   });
   fakes.select(at(fakes.sentinels, 0), fakes.replica);
   await eventually(() => expect(times).toHaveLength(3));
@@ -29,10 +29,12 @@ test('the confirmed time advances when the candidate reaches the offset of the m
   const master = await resolver.master();
   fakes.select(at(fakes.sentinels, 0), fakes.replica);
   await eventually(() => expect(resolver.topology.phase).toBe('holding'));
-  expect(confirmedThroughOf(resolver, master)).toBe(-Infinity);
+  expect(internalsOf(resolver).confirmedThrough(master)).toBe(-Infinity);
 
   const replicatedAt = now();
   fakes.replica.offset = 100;
-  await eventually(() => expect(confirmedThroughOf(resolver, master)).toBeGreaterThan(replicatedAt));
-  expect(confirmedThroughOf(resolver, master)).toBeLessThanOrEqual(now());
+  await eventually(() =>
+    expect(internalsOf(resolver).confirmedThrough(master)).toBeGreaterThan(replicatedAt),
+  );
+  expect(internalsOf(resolver).confirmedThrough(master)).toBeLessThanOrEqual(now());
 });

@@ -1,6 +1,6 @@
 import { eventually } from '@switchmaster/testing';
 import { expect, onTestFinished, test } from 'vitest';
-import { confirmUntilOf } from '../src/cross-copy.ts';
+import { internalsOf } from '../src/resolver/internals.ts';
 import { confirmWrite, type ResolverOptions } from '../src/index.ts';
 import { encodeCommand } from '../src/wire/resp/encoder.ts';
 import { rawClient } from './stream/raw-client.ts';
@@ -58,7 +58,7 @@ test('it does not acknowledge a write if it has missed a failover', async () => 
 test('the wait ends hold.timeoutMs after the first reply, and does not begin again', async () => {
   const { resolver, send, cutOff, waits } = await setUp({ timeoutMs: 300 });
   await cutOff();
-  expect(confirmUntilOf(resolver)).toBe(Infinity);
+  expect(internalsOf(resolver).confirmUntil()).toBe(Infinity);
   expect(await send('SET key 1')).toBe('+OK');
   await send('GET key');
   const before = waits();
@@ -82,7 +82,7 @@ test.each([
   const events = setInterval(announceStart, 20);
   onTestFinished(() => clearInterval(events));
   master.offset++;
-  await eventually(() => expect(confirmUntilOf(resolver)).toBeGreaterThan(-Infinity));
+  await eventually(() => expect(internalsOf(resolver).confirmUntil()).toBeGreaterThan(-Infinity));
   const result = client === 'a stream' ? send('SET key 1') : confirmWrite(resolver, master);
   // The result is waiting once its `WAIT` or its polls have been repeated.
   const received = master.received.length;

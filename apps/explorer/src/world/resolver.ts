@@ -10,6 +10,7 @@ import {
   type Resolver,
   type TopologySnapshot,
 } from '@switchmaster/core';
+import { defaultInternals, resolverBrand } from '@switchmaster/core/internal';
 import { clock } from '../time.ts';
 import type { Connection } from './connection.ts';
 import type { Node } from './node.ts';
@@ -232,18 +233,15 @@ export class ScriptedResolver {
     for (const follower of [...this.#followers]) if (this.#followers.has(follower)) yield follower;
   }
 
-  // These keys are what copies of core in one process use to recognize and query each other's resolvers.
   static {
-    Object.assign(this.prototype, {
-      [Symbol.for('switchmaster.resolver')]: true,
-      [Symbol.for('switchmaster.safe-until')](this: ScriptedResolver): number {
-        return performance.timeOrigin + this.#safeUntil;
-      },
-      [Symbol.for('switchmaster.confirm-until')](this: ScriptedResolver): number {
-        return performance.timeOrigin + this.confirmUntil;
-      },
-      [Symbol.for('switchmaster.allows-reads')](this: ScriptedResolver): boolean {
-        return this.#allowsReads;
+    Object.defineProperty(this.prototype, resolverBrand, {
+      get(this: ScriptedResolver): typeof defaultInternals {
+        return {
+          ...defaultInternals,
+          safeUntil: () => performance.timeOrigin + this.#safeUntil,
+          confirmUntil: () => performance.timeOrigin + this.confirmUntil,
+          allowsReads: () => this.#allowsReads,
+        };
       },
     });
   }

@@ -2,7 +2,8 @@ import { after } from '../clock.ts';
 import { withClientDefaults } from '../options/client.ts';
 import { parseResolverOptions, type ParsedResolverOptions } from '../options/deployment.ts';
 import type { Deployment } from '../options/types.ts';
-import { isResolver, resolverFromParsed, type Resolver } from '../resolver/resolver.ts';
+import { isResolver } from '../resolver/internals.ts';
+import { resolverFromParsed, type Resolver } from '../resolver/resolver.ts';
 import type { ServerOptions } from '../options/server.ts';
 
 /** Options of {@link ResolverLease}. */

@@ -3,7 +3,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { resolverOrigins } from '../cross-copy.ts';
 import { SwitchmasterError } from '../errors.ts';
-import { isResolver, type Resolver } from '../resolver/resolver.ts';
+import { isResolver } from '../resolver/internals.ts';
+import type { Resolver } from '../resolver/resolver.ts';
 import { urlAsksForMore } from '../options/applied-settings.ts';
 import { resolverNames, setOnlyNames } from '../options/names.ts';
 import type { Deployment } from '../options/types.ts';

@@ -5,7 +5,8 @@ import type { ServerKind } from '../address.ts';
 import { resolverOrigins } from '../cross-copy.ts';
 import { parseResolverOptions, type ParsedResolverOptions } from '../options/deployment.ts';
 import type { Deployment } from '../options/types.ts';
-import { isResolver, type Resolver } from '../resolver/resolver.ts';
+import { isResolver } from '../resolver/internals.ts';
+import type { Resolver } from '../resolver/resolver.ts';
 import { isSentinelSet } from '../sentinels/types.ts';
 import type { ParsedServerOptions } from '../wire/dial.ts';
 

@@ -1,13 +1,12 @@
 import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
 import { after, every } from '../clock.ts';
-import { allowsReads } from '../cross-copy.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { ConnectRole } from '../nodes/dial-context.ts';
 import { runIdOf } from '../nodes/run-id.ts';
 import { releaseUnused } from '../nodes/unused-sockets.ts';
-import { diagnose } from '../resolver/diagnose.ts';
+import { internalsOf } from '../resolver/internals.ts';
 import type { ConnectOptions, Resolver } from '../resolver/resolver.ts';
 import { GiveUpError } from '../waiters.ts';
 import { peerOf } from '../wire/dial.ts';
@@ -166,7 +165,7 @@ export class FollowingConnection {
 
   #giveUpIfFatal(): void {
     if (this.#resolver.topology.verified) return;
-    const reason = diagnose(this.#resolver);
+    const reason = this.#resolver.diagnose();
     if (reason && (this.#isWrongServerType(reason) || this.#isOnlyServerDown(reason))) this.giveUp();
   }
 
@@ -189,7 +188,8 @@ export class FollowingConnection {
 
   /** A hold or a move can happen between the resolver's result and this continuation. */
   #isCurrent(socket: Socket): boolean {
-    if (socket.destroyed || (this.isHeld && !(this.#readOnly && allowsReads(this.#resolver)))) return false;
+    if (socket.destroyed || (this.isHeld && !(this.#readOnly && internalsOf(this.#resolver).allowsReads())))
+      return false;
     return this.#role === 'replica' || this.#isMaster(addressOf(socket));
   }
 

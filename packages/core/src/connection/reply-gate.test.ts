@@ -1,7 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fullPoll } from '../../test/full-poll.ts';
 import { now } from '../clock.ts';
-import { confirmedThroughBrand, confirmUntilBrand, safeUntilBrand } from '../cross-copy.ts';
+import { resolverBrand } from '../cross-copy.ts';
+import { defaultInternals } from '../resolver/internals.ts';
 import { scheduleHold } from '../event-loop/due-holds.ts';
 import { expectPromotion, isPromotionExpected } from '../event-loop/event-loop-lag.ts';
 import { polledThrough } from '../event-loop/poll-clock.ts';
@@ -23,9 +24,12 @@ function createResolver() {
       if (event === 'topology') listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    [safeUntilBrand]: (): number => fake.safeUntil,
-    [confirmUntilBrand]: (): number => fake.confirmUntil,
-    [confirmedThroughBrand]: (): number => fake.confirmedThrough,
+    [resolverBrand]: {
+      ...defaultInternals,
+      safeUntil: (): number => fake.safeUntil,
+      confirmUntil: (): number => fake.confirmUntil,
+      confirmedThrough: (): number => fake.confirmedThrough,
+    },
   };
   return fake as typeof fake & Resolver;
 }

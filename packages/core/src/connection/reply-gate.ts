@@ -1,9 +1,9 @@
 import type { NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
-import { confirmedThroughOf, confirmUntilOf, safeUntilOf } from '../cross-copy.ts';
 import { applyDueHolds } from '../event-loop/due-holds.ts';
 import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
 import { advancePollClock, keepPollClockRecent, polledThrough } from '../event-loop/poll-clock.ts';
+import { internalsOf, type ResolverInternals } from '../resolver/internals.ts';
 import type { Resolver } from '../resolver/types.ts';
 import { ReplyCheck, startCutOffTimeout, type ReplyCheckFacts } from './reply-check.ts';
 
@@ -20,7 +20,8 @@ export function knownThrough(): number {
 }
 
 export function replyCheckFacts(resolver: Resolver): ReplyCheckFacts {
-  return { knownThrough, checkReply: (readAt) => safeUntilOf(resolver, readAt) };
+  const internals = internalsOf(resolver);
+  return { knownThrough, checkReply: (readAt) => internals.safeUntil(readAt) };
 }
 
 /** How often a reply that waits for the replicas is checked again. Polled offsets cause no event. */
@@ -31,7 +32,7 @@ const recheckMs = 2;
  * the first event of a failover, the offsets must also show the write on every replica that could be promoted.
  */
 export class ReplyGate {
-  readonly #resolver: Resolver;
+  readonly #resolver: ResolverInternals;
   readonly #master: NodeAddress;
   readonly #facts: ReplyCheckFacts;
   readonly #onProgress: () => void;
@@ -43,7 +44,7 @@ export class ReplyGate {
 
   /** `onProgress` is called when {@link passes} should be called again for a reply for which it returned `false`. */
   constructor(resolver: Resolver, master: NodeAddress, onProgress: () => void) {
-    this.#resolver = resolver;
+    this.#resolver = internalsOf(resolver);
     this.#master = master;
     this.#facts = replyCheckFacts(resolver);
     this.#onProgress = onProgress;
@@ -58,7 +59,7 @@ export class ReplyGate {
   passes(readAt: number): boolean {
     if (!this.#isClosed) this.#updateConfirming();
     if (!this.#precedesPromotion(readAt)) return this.#isClosed && this.#isReplicated(readAt);
-    if (this.#confirmingUntil === undefined || readAt < confirmedThroughOf(this.#resolver, this.#master))
+    if (this.#confirmingUntil === undefined || readAt < this.#resolver.confirmedThrough(this.#master))
       return true;
     if (!this.#isClosed) this.#scheduleRecheck(readAt);
     return false;
@@ -81,12 +82,12 @@ export class ReplyGate {
 
   /** Whether offsets prove it, which also decides the replies that were queued behind an unconfirmed one. */
   #isReplicated(readAt: number): boolean {
-    const through = this.isConfirming ? confirmedThroughOf(this.#resolver, this.#master) : -Infinity;
+    const through = this.isConfirming ? this.#resolver.confirmedThrough(this.#master) : -Infinity;
     return readAt < through && through !== Infinity;
   }
 
   #updateConfirming(): void {
-    const until = confirmUntilOf(this.#resolver);
+    const until = this.#resolver.confirmUntil();
     if (until !== -Infinity && now() < until) this.#confirmingUntil = Infinity;
     else if (this.#confirmingUntil !== undefined || polledThrough() < until) {
       this.#confirmingUntil = Math.min(this.#confirmingUntil ?? Infinity, now());
@@ -100,7 +101,7 @@ export class ReplyGate {
     if (this.#confirmingUntil !== Infinity) return advancePollClock(this.#onProgress);
     startCutOffTimeout(this.#facts, readAt);
     // A long hold ends with a `topology` event.
-    const isLongHold = confirmUntilOf(this.#resolver) === Infinity && !isPromotionExpected();
+    const isLongHold = this.#resolver.confirmUntil() === Infinity && !isPromotionExpected();
     if (isLongHold || this.#isRecheckScheduled) return;
     this.#isRecheckScheduled = true;
     after(recheckMs, () => {

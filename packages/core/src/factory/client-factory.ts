@@ -1,5 +1,5 @@
 import { keepProcessAlive, maxTimeoutMs } from '../clock.ts';
-import { allowsReads } from '../cross-copy.ts';
+import { internalsOf } from '../resolver/internals.ts';
 import { SwitchmasterError, toSentence } from '../errors.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import { checkResolver, invalid, kindOf } from '../validate.ts';
@@ -29,6 +29,7 @@ export function createClientFactory<Client>(
   options: ClientFactoryOptions<Client>,
 ): ClientFactory<Client> {
   checkResolver(resolver, 'follow', 'createClientFactory()');
+  const internals = internalsOf(resolver);
   const settings = settingsOf(options);
   const clients = new ClientManager(resolver, settings);
   let isClosed = false;
@@ -51,7 +52,7 @@ export function createClientFactory<Client>(
       const address = await resolver.master({ signal });
       if (isClosed) continue;
       // At startup, `master()` does not wait for replicas, but the caller may write.
-      if (allowsReads(resolver)) {
+      if (internals.allowsReads()) {
         await nextTopology(resolver, signal);
         continue;
       }

@@ -1,10 +1,15 @@
 import { formatAddress } from '../address.ts';
-import { nodeDefaultsOf, type NodeDefaults } from '../cross-copy.ts';
 import { SwitchmasterError } from '../errors.ts';
 import type { GuardSettings } from '../guard/types.ts';
 import { duration, invalid, kindOf, knownKeys, missing, show, unset } from '../validate.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
-import { isSentinelSet, type ParsedSetOptions, type SentinelSet } from '../sentinels/types.ts';
+import {
+  isSentinelSet,
+  nodeDefaultsOf,
+  type NodeDefaults,
+  type ParsedSetOptions,
+  type SentinelSet,
+} from '../sentinels/types.ts';
 import type { ParsedServerOptions, DialOptions } from '../wire/dial.ts';
 import type { ParsedNodeSetOptions } from '../standalone/types.ts';
 import { parseLocation, parseAddressMap, expectedAddresses, type Location } from './addresses.ts';

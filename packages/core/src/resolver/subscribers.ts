@@ -28,6 +28,8 @@ export interface Subscriber {
 /** The resolvers that share one `MasterMonitor`. */
 export class Subscribers {
   readonly #all = new Set<Subscriber>();
+  /** The current hold, for resolvers that join during it. */
+  #hold: FollowerCall | undefined;
 
   get size(): number {
     return this.#all.size;
@@ -35,6 +37,7 @@ export class Subscribers {
 
   add(subscriber: Subscriber): void {
     this.#all.add(subscriber);
+    if (this.#hold) subscriber.notifyFollowers(this.#hold);
   }
 
   delete(subscriber: Subscriber): void {
@@ -46,6 +49,22 @@ export class Subscribers {
       // An earlier callback may have removed this subscriber.
       if (this.#all.has(subscriber)) callback(subscriber);
     }
+  }
+
+  notifyFollowers(call: FollowerCall): void {
+    this.#hold = call.type === 'hold' ? call : undefined;
+    this.forEach((subscriber) => subscriber.notifyFollowers(call));
+  }
+
+  /** For another server at the master's address. Some followers connect by themselves, so closing sockets is not enough. */
+  moveFollowers(master: NodeAddress): void {
+    const hold = this.#hold;
+    this.notifyFollowers({ type: 'move', to: master, reason: 'announcement' });
+    if (hold) this.notifyFollowers(hold);
+  }
+
+  destroySockets(address: NodeAddress): void {
+    this.forEach((subscriber) => subscriber.onStaleSockets(address, 'address-reused'));
   }
 
   socketsTo(address: NodeAddress, filter: SocketFilter): Socket[] {

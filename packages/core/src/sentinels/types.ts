@@ -1,9 +1,11 @@
+import type { ConnectionOptions } from 'node:tls';
 import type { NodeAddress } from '../address.ts';
-import { hasBrand, sentinelSetBrand, type NodeDefaults } from '../cross-copy.ts';
+import { sentinelSetBrand } from '../cross-copy.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { SentinelEvent } from '../topology/reporting/events.ts';
 import type { SentinelStatus } from '../topology/reporting/snapshot.ts';
 import type { Observation } from '../topology/state/topology.ts';
+import { internalsUnder, type Versioned } from '../version.ts';
 import type { ParsedServerOptions, DialOptions } from '../wire/dial.ts';
 import type { LinkOptions } from './link.ts';
 
@@ -20,9 +22,24 @@ export interface SentinelSet extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-/** Whether `value` is a {@link SentinelSet}, including one created by another copy of this package. */
+/** What a Sentinel URL implies for connections to nodes. */
+export interface NodeDefaults {
+  /** The sentinels' TLS options, if the scheme asks for TLS. */
+  readonly tls?: ConnectionOptions | undefined;
+  readonly family?: 4 | 6 | undefined;
+}
+
+export interface SentinelSetInternals extends Versioned {
+  nodeDefaults(): NodeDefaults;
+}
+
+/** @throws SwitchmasterError `INVALID_OPTION` for a set from another version of this package. */
 export function isSentinelSet(value: unknown): value is SentinelSet {
-  return hasBrand(value, sentinelSetBrand);
+  return internalsUnder(sentinelSetBrand, value, 'sentinel set') !== undefined;
+}
+
+export function nodeDefaultsOf(set: SentinelSet): NodeDefaults {
+  return (Reflect.get(set, sentinelSetBrand) as SentinelSetInternals).nodeDefaults();
 }
 
 /** Receives the observations about one master name. */

@@ -1,6 +1,5 @@
 import { after, every } from '../clock.ts';
 import { warn } from '../process-warning.ts';
-import { diagnose } from '../resolver/diagnose.ts';
 import type { Resolver } from '../resolver/types.ts';
 
 /** A wait that nothing else reports is reported after this time. */
@@ -12,7 +11,7 @@ const warnedAbout = new WeakMap<Resolver, Set<string>>();
 
 /** Prints why there is no master, once per resolver, outage and cause. The first cause may be only a symptom. */
 export function warnOfWait(resolver: Resolver, advice = ''): void {
-  const diagnosis = diagnose(resolver);
+  const diagnosis = resolver.diagnose();
   if (diagnosis === undefined) return;
   const { message: reason, cause } = diagnosis;
   // The message also describes holds, which change with each step of a failover.
@@ -46,7 +45,7 @@ export function watchMaster(
     waitedMs = isWaiting() ? waitedMs + checkIntervalMs : 0;
     if (waitedMs < reportAfterMs) return;
     waitedMs = 0;
-    const reason = diagnose(resolver);
+    const reason = resolver.diagnose();
     if (reason && (reason.code !== 'TIMED_OUT' || resolver.topology.phase !== 'holding')) report(reason);
   };
   const unsubscribe = resolver.on('topology', ({ phase, verified }) => {

@@ -1,7 +1,8 @@
 import { EventEmitter } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as clock from '../../src/clock.ts';
-import { confirmUntilBrand, handoverPendingBrand } from '../../src/cross-copy.ts';
+import { resolverBrand } from '../../src/cross-copy.ts';
+import { defaultInternals } from '../../src/resolver/internals.ts';
 import type { Resolver } from '../../src/index.ts';
 import { factsOf, remainingPublishDelayMs } from '../../src/stream/facts.ts';
 import { toEvent } from '../../src/topology/reporting/events.ts';
@@ -30,8 +31,14 @@ test.each([
   ['a failover after a handover', true, Infinity, [Infinity, false]],
   ['neither', false, -Infinity, [-Infinity, false]],
 ])('streams learn why replicas must confirm writes: %s', (_, isHandoverPending, until, expected) => {
-  const methods = { [handoverPendingBrand]: () => isHandoverPending, [confirmUntilBrand]: () => until };
-  const facts = factsOf(Object.assign(new EventEmitter(), methods) as unknown as Resolver);
+  const internals = {
+    ...defaultInternals,
+    isHandoverPending: () => isHandoverPending,
+    confirmUntil: () => until,
+  };
+  const facts = factsOf(
+    Object.assign(new EventEmitter(), { [resolverBrand]: internals }) as unknown as Resolver,
+  );
   expect([facts.confirmUntil(), facts.isHandover()]).toEqual(expected);
 });
 

@@ -28,7 +28,7 @@ export type Log = (line: string) => void;
  * Marks a patched class, for all copies of this package. The property is `true` once a client has been created from the
  * class.
  */
-const patched: unique symbol = Symbol.for('switchmaster.adopted');
+const patched: unique symbol = Symbol.for('switchmaster.patched');
 
 /** Whether a class was patched, and no client was created from it since. */
 export function isUnused({ prototype }: RedisClass): boolean {

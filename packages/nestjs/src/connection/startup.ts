@@ -1,5 +1,4 @@
 import { formatAddress, SwitchmasterError, type Resolver } from '@switchmaster/core';
-import { diagnose } from '@switchmaster/core/internal';
 import { withTimeout } from '../timeout.ts';
 import type { ManagedClient } from './managed-client.ts';
 
@@ -20,7 +19,7 @@ export async function untilReady(
   const signal = AbortSignal.timeout(remainingMs());
   const master = await resolver.master({ signal, waitForName: true }).catch((error: unknown) => {
     // The timeout is not the cause, so leave it out of the message.
-    throw (signal.aborted && diagnose(resolver)) || error;
+    throw (signal.aborted && resolver.diagnose()) || error;
   });
   if (!client) return;
   const timeoutError = (): Error => {

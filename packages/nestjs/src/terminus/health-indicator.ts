@@ -2,7 +2,7 @@ import { Inject, Injectable, Optional } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import * as terminus from '@nestjs/terminus';
 import type { TopologySnapshot } from '@switchmaster/core';
-import { diagnose, remainingPublishDelayMs, validate } from '@switchmaster/core/internal';
+import { remainingPublishDelayMs, validate } from '@switchmaster/core/internal';
 import { withTimeout } from '../timeout.ts';
 import { SwitchmasterService } from '../switchmaster.service.ts';
 import type { RedisReference } from '../tokens.ts';
@@ -82,7 +82,7 @@ export class SwitchmasterHealthIndicator {
       return evaluateHealth(
         resolver.topology,
         failure,
-        diagnose(resolver)?.message,
+        resolver.diagnose()?.message,
         remainingPublishDelayMs(resolver) > 0,
       );
     } catch (error) {

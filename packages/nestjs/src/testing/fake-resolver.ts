@@ -15,6 +15,7 @@ import {
   type ResolverEvents,
   type TopologySnapshot,
 } from '@switchmaster/core';
+import { addressBrand, defaultInternals, resolverBrand } from '@switchmaster/core/internal';
 import { needsRealRedis } from './guard-mock.ts';
 
 /** A reserved name that never resolves, for clients that connect to the master's address by themselves. */
@@ -37,12 +38,6 @@ export interface FakeResolverOptions {
 }
 
 type Listener<Name extends keyof ResolverEvents> = (event: ResolverEvents[Name]) => void;
-
-/** Every copy of core recognizes resolvers and their sockets by these symbols. */
-const resolverBrand = Symbol.for('switchmaster.resolver');
-const safeUntilMethod = Symbol.for('switchmaster.safe-until');
-const confirmUntilMethod = Symbol.for('switchmaster.confirm-until');
-const addressMark = Symbol.for('switchmaster.address');
 
 /**
  * A resolver whose failovers are triggered by the test. If you give it the addresses of real servers, the clients of
@@ -72,10 +67,7 @@ export class FakeResolver implements Resolver {
     const isMasterReal = master !== undefined && master.host !== unresolvableHost;
     this.#placeholders = [...(isMasterReal ? [] : [first]), ...(replicas ? [] : others)];
     this.name = name;
-    Object.defineProperty(this, resolverBrand, { value: true });
-    // It predicts no promotion. Without these methods, core would warn about an older copy.
-    Object.defineProperty(this, safeUntilMethod, { value: () => Infinity });
-    Object.defineProperty(this, confirmUntilMethod, { value: () => -Infinity });
+    Object.defineProperty(this, resolverBrand, { value: defaultInternals });
     this.#topology = Object.freeze({
       name,
       phase: 'following',
@@ -206,7 +198,7 @@ export class FakeResolver implements Resolver {
     const socket = connect({ host: to.host, port: to.port });
     try {
       await once(socket, 'connect', { signal });
-      return Object.assign(socket, { [addressMark]: address(to) });
+      return Object.assign(socket, { [addressBrand]: address(to) });
     } catch (cause) {
       socket.destroy();
       throw new SwitchmasterError('MASTER_UNREACHABLE', `Could not connect to ${to.host}:${to.port}.`, {

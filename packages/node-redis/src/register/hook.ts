@@ -8,7 +8,7 @@ import { optionNames, type SentinelOptions } from '../sentinel/options.ts';
 import { patchSentinel, type Sentinel } from '../sentinel/patch.ts';
 
 /** Shared by all copies of this package, so that a class is patched only once. */
-const patched: unique symbol = Symbol.for('switchmaster.adopted');
+const patched: unique symbol = Symbol.for('switchmaster.patched');
 
 /** Patches every later sentinel object of the class. Returns `false` if it did already. `name` is for log lines. */
 export function patchClass(

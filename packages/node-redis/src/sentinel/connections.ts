@@ -1,6 +1,5 @@
 import { isSwitchmasterError, sameAddress, type NodeAddress, type Resolver } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
-import { diagnose } from '@switchmaster/core/internal';
 import { createClientIn } from '../create-client.ts';
 import { clientClosedError, type Client, type Library } from '../library.ts';
 import { LeasePool } from './lease-pool.ts';
@@ -183,7 +182,7 @@ export class Connections {
     const connection = new NodeConnection(client, {
       masterTimeoutMs: this.#options.config.masterTimeoutMs,
       attemptTimeoutMs: this.#options.config.attemptTimeoutMs,
-      diagnose: () => diagnose(this.#options.resolverLease.current),
+      diagnose: () => this.#options.resolverLease.current?.diagnose(),
       onError: (error, isLoss) => {
         if (!this.#ended.signal.aborted) this.#options.onError(type, error, isLoss);
       },

@@ -5,7 +5,6 @@ import { clearTimeout, setTimeout } from 'node:timers';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import { createFailoverStream, type AdapterStreamOptions, type Credentials } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
-import { diagnose } from '@switchmaster/core/internal';
 import { markInFlight } from '../commands/resender.ts';
 import { credentialsOf, type ClientIdentity } from '../credentials.ts';
 import { canPause } from '../internals.ts';
@@ -94,7 +93,7 @@ export class SocketManager {
       library: this.#context.library,
       repeat: own.repeat === true && !library.disableOfflineQueue,
       masterTimeoutMs: own.masterTimeoutMs,
-      diagnose: () => diagnose(this.#context.lease.current),
+      diagnose: () => this.#context.lease.current?.diagnose(),
     };
     const link = new ClientLink(client, options, () => this.isRef);
     this.#canPause = canPause(client);

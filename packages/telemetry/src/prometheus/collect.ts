@@ -4,7 +4,6 @@ import { Gauge, type Registry } from 'prom-client';
 import { gauges, type GaugeDefinition } from './gauges.ts';
 import { type FailoverStats, failoverStatsOf, trackFailovers } from './failover-stats.ts';
 
-/** Other versions of this package read these fields, so their names must not change. */
 interface Source {
   readonly resolver: Resolver;
   readonly latest: FailoverStats;

@@ -37,7 +37,7 @@ export function countEvents(resolver: Resolver, registry: Registry): () => void 
   return () => cleanups.forEach((cleanup) => cleanup());
 }
 
-const initializedKey: unique symbol = Symbol.for('switchmaster.begun') as never;
+const initializedKey: unique symbol = Symbol.for('switchmaster.initialized') as never;
 
 /**
  * Initializes a histogram series, so that it is exported before its first observation. Each series is

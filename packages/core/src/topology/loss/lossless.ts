@@ -39,8 +39,8 @@ export function judgeMove(
 }
 
 /**
- * Whether the new master has every write whose reply passed the reply check. For an event from an earlier version of
- * core, this is inferred from the phases.
+ * Whether the new master has every write whose reply passed the reply check. For an event from a custom resolver,
+ * this is inferred from the phases.
  */
 export function keepsCheckedWrites(event: {
   readonly phases: FailoverPhases;
