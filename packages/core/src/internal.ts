@@ -71,6 +71,6 @@ export { isPromotionExpected } from './event-loop/event-loop-lag.ts';
 export { encodeCommand } from './wire/resp/encoder.ts';
 export { MessageCounter } from './wire/resp/message-counter.ts';
 export { parseLocation } from './options/addresses.ts';
-export { defaultInternals } from './resolver/internals.ts';
+export { defaultInternals, internalsOf } from './resolver/internals.ts';
 export { remainingPublishDelayMs } from './stream/facts.ts';
 export { warnOfWait } from './stream/wait-warning.ts';

@@ -24,6 +24,8 @@ export interface ResolverInternals extends Versioned {
   isHandoverPending(): boolean;
   /** Whether reads may be sent in spite of a hold. */
   allowsReads(): boolean;
+  /** Whether the master is known to reject writes with `NOREPLICAS`. */
+  rejectsWrites(): boolean;
 }
 
 /** For a fake or custom resolver, which predicts no failover. */
@@ -36,6 +38,7 @@ export const defaultInternals: ResolverInternals = {
   confirmedThrough: () => Infinity,
   isHandoverPending: () => false,
   allowsReads: () => false,
+  rejectsWrites: () => false,
 };
 
 /** @throws SwitchmasterError `INVALID_OPTION` for a resolver from another version of this package. */

@@ -4,7 +4,7 @@ import { now } from '../clock.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
 import type { NodeConnectionOptions } from '../options/server.ts';
 import type { ClientRoute } from '../standalone/types.ts';
-import { readOnlyMaster } from '../topology/holds/few-replicas.ts';
+import { isRejectingWrites, readOnlyMaster } from '../topology/holds/few-replicas.ts';
 import { version } from '../version.ts';
 import type { ResolverInternals } from './internals.ts';
 import type { MasterMonitor } from './master-monitor.ts';
@@ -56,6 +56,10 @@ export class MonitorInternals implements ResolverInternals {
 
   allowsReads(): boolean {
     return !this.#isClosed && readOnlyMaster(this.#monitor.topology) !== undefined;
+  }
+
+  rejectsWrites(): boolean {
+    return !this.#isClosed && isRejectingWrites(this.#monitor.topology);
   }
 
   close(): void {

@@ -2,7 +2,7 @@ import { Inject, Injectable, Optional } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import * as terminus from '@nestjs/terminus';
 import type { TopologySnapshot } from '@switchmaster/core';
-import { remainingPublishDelayMs, validate } from '@switchmaster/core/internal';
+import { internalsOf, remainingPublishDelayMs, validate } from '@switchmaster/core/internal';
 import { withTimeout } from '../timeout.ts';
 import { SwitchmasterService } from '../switchmaster.service.ts';
 import type { RedisReference } from '../tokens.ts';
@@ -34,8 +34,8 @@ interface Pingable {
 }
 
 /**
- * A Terminus health indicator. It reports `up`, `down`, or `degraded` if a failover is in progress, half or more of the
- * sentinels are unreachable, or the topology may be stale.
+ * A Terminus health indicator. It reports `up`, `down`, or `degraded` if a failover is in progress, the master rejects
+ * writes with `NOREPLICAS`, half or more of the sentinels are unreachable, or the topology may be stale.
  *
  * Use it for readiness only. In a liveness probe, it would restart every process at each failover.
  *
@@ -79,12 +79,11 @@ export class SwitchmasterHealthIndicator {
       const resolver = this.#lookup.getResolver(options.connectionName);
       const client = this.#client(options);
       const failure = client ? await ping(client, timeoutOf(options)) : unverifiedError(resolver.topology);
-      return evaluateHealth(
-        resolver.topology,
-        failure,
-        resolver.diagnose()?.message,
-        remainingPublishDelayMs(resolver) > 0,
-      );
+      return evaluateHealth(resolver.topology, failure, {
+        noMasterReason: resolver.diagnose()?.message,
+        hasJustMoved: remainingPublishDelayMs(resolver) > 0,
+        rejectsWrites: internalsOf(resolver).rejectsWrites(),
+      });
     } catch (error) {
       return { state: 'down', data: { message: asError(error).message } };
     }

@@ -89,11 +89,18 @@ test('reports the master and the number of connected sentinels', () => {
 });
 
 test('just after a planned move, a PING that times out is degraded, and a reply is up', () => {
-  const states = [timeout, pong].map((ping) => evaluateHealth(healthy, ping, undefined, true).state);
+  const states = [timeout, pong].map((ping) => evaluateHealth(healthy, ping, { hasJustMoved: true }).state);
   expect(states).toEqual(['degraded', 'up']);
 });
 
+test('a master that rejects writes is degraded if it replies, and down otherwise', () => {
+  const states = [pong, timeout].map((ping) => evaluateHealth(healthy, ping, { rejectsWrites: true }).state);
+  expect(states).toEqual(['degraded', 'down']);
+});
+
 test.each([pong, new Error('Closed.')])('puts no period before a semicolon (PING: %s)', (ping) => {
-  const { data } = evaluateHealth({ ...healthy, phase: 'discovering', sentinels: [lost] }, ping, 'Refused.');
+  const { data } = evaluateHealth({ ...healthy, phase: 'discovering', sentinels: [lost] }, ping, {
+    noMasterReason: 'Refused.',
+  });
   expect(data.message).toMatch(/^(Closed; )?Refused; no sentinel/);
 });

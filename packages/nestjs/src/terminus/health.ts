@@ -16,17 +16,21 @@ export interface HealthData {
   readonly message?: string;
 }
 
-/**
- * Derives the health of a connection from its topology and the error of a `PING`, if any.
- *
- * @param noMasterReason The resolver's explanation, used while no master is known.
- * @param hasJustMoved Whether the `PING` may be waiting behind a message, after a planned failover.
- */
+/** What the resolver knows besides the topology. */
+interface ResolverFacts {
+  /** The resolver's explanation, used while no master is known. */
+  readonly noMasterReason?: string | undefined;
+  /** Whether the `PING` may be waiting behind a message, after a planned failover. */
+  readonly hasJustMoved?: boolean;
+  /** Whether the master rejects writes with `NOREPLICAS`. It still replies to `PING` then. */
+  readonly rejectsWrites?: boolean;
+}
+
+/** Derives the health of a connection from its topology and the error of a `PING`, if any. */
 export function evaluateHealth(
   topology: TopologySnapshot,
   failure: Error | undefined,
-  noMasterReason = 'no master is known yet',
-  hasJustMoved = false,
+  facts: ResolverFacts = {},
 ): Health {
   const { master, phase, sentinels } = topology;
   const connected = sentinels.filter(({ state }) => state === 'connected').length;
@@ -35,9 +39,9 @@ export function evaluateHealth(
     phase,
     sentinels: `${connected} of ${sentinels.length}`,
   };
-  const problems = problemsOf(topology, connected, noMasterReason);
+  const problems = problemsOf(topology, connected, facts);
   if (failure) {
-    const state = isFailover(topology) || hasJustMoved ? 'degraded' : 'down';
+    const state = isFailover(topology) || facts.hasJustMoved ? 'degraded' : 'down';
     return { state, data: { ...data, message: join([failure.message, ...problems]) } };
   }
   if (problems.length === 0) return { state: 'up', data };
@@ -54,16 +58,20 @@ function isFailover({ phase, candidate, minority }: TopologySnapshot): boolean {
   return phase === 'provisional' || candidate !== undefined || (phase === 'holding' && !minority);
 }
 
-function problemsOf(topology: TopologySnapshot, connected: number, noMasterReason: string): string[] {
+function problemsOf(topology: TopologySnapshot, connected: number, facts: ResolverFacts): string[] {
   const { phase, verified, minority } = topology;
   const problems: string[] = [];
   if (phase === 'closed') problems.push('the resolver is closed');
-  if (phase === 'discovering') problems.push(noMasterReason);
+  if (phase === 'discovering') problems.push(facts.noMasterReason ?? 'no master is known yet');
   if (isFailover(topology)) problems.push('a failover is in progress');
   // A standalone deployment has no sentinels.
   if (connected === 0 && topology.sentinels.length > 0)
     problems.push('no sentinel is connected: the topology may be stale');
   else if (minority) problems.push('half or more of the sentinels are unreachable');
   if (phase === 'following' && !verified) problems.push('the master has not confirmed its role');
+  if (facts.rejectsWrites)
+    problems.push(
+      'the master rejects writes with NOREPLICAS: it has fewer replicas than min-replicas-to-write',
+    );
   return problems;
 }

@@ -1,0 +1,45 @@
+import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
+import type { Redis } from 'ioredis';
+import { expect, test } from 'vitest';
+import { getRedisToken, SwitchmasterModule } from '../src/index.ts';
+import { ioredis } from '../src/ioredis/index.ts';
+import { SwitchmasterHealthIndicator, SwitchmasterHealthModule } from '../src/terminus/index.ts';
+import { start, type Application } from './applications.ts';
+
+const oneReplica = { replicas: 1, sentinels: 1, downAfterMs: 60_000 };
+const up = { status: 'up' };
+const degraded = { status: 'degraded', message: expect.stringContaining('NOREPLICAS') as string };
+
+function startOn({ name, sentinels }: Cluster): ReturnType<typeof start> {
+  const root = SwitchmasterModule.forRoot({ name, sentinels, client: ioredis(), roleIntervalMs: 100 });
+  return start([root, SwitchmasterHealthModule]);
+}
+
+async function expectHealth({ app }: Application, redis: object): Promise<void> {
+  expect(await app.get(SwitchmasterHealthIndicator).pingCheck('redis')).toMatchObject({ redis });
+}
+
+test('a master that needs a replica is degraded once it has none, before a write has failed', async () => {
+  await using cluster = await startCluster(oneReplica);
+  const master = await cluster.master();
+  await master.command('CONFIG', 'SET', 'min-replicas-to-write', 1);
+  await using started = await startOn(cluster);
+  await eventually(() => expectHealth(started, up));
+  for (const replica of await cluster.replicas()) await cluster.kill(replica);
+  await eventually(() => expectHealth(started, degraded));
+  await master.command('CONFIG', 'SET', 'min-replicas-to-write', 0);
+  await eventually(() => expectHealth(started, up));
+});
+
+test('a master with too few replicas is degraded while writes fail', async () => {
+  await using cluster = await startCluster(oneReplica);
+  await using started = await startOn(cluster);
+  const master = await cluster.master();
+  await master.command('CONFIG', 'SET', 'min-replicas-to-write', 2);
+  await eventually(async () => {
+    await expect(started.app.get<Redis>(getRedisToken()).set('key', 1)).rejects.toThrow('NOREPLICAS');
+    await expectHealth(started, degraded);
+  });
+  await master.command('CONFIG', 'SET', 'min-replicas-to-write', 1);
+  await eventually(() => expectHealth(started, up));
+});
