@@ -136,7 +136,7 @@ it.each<Setup>([
     const step = fc.tuple(fc.constantFrom(...possible), fc.nat(11), fc.boolean());
     const histories = fc.sample(fc.noBias(fc.array(step, { minLength: 6, maxLength: 6 })), {
       seed: Number(process.env['MODEL_SEED'] ?? 1),
-      numRuns: setup.endpoint === 'name' ? 10 : 5,
+      numRuns: 10,
     });
     expect((await Promise.all(histories.map((steps) => run(setup, steps)))).flat()).toEqual([]);
   },

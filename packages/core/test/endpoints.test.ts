@@ -396,7 +396,7 @@ describe("a replica's master", () => {
     expect((await nodes.connect({ role: 'replica' })).remoteAddress).toBe(b.host);
   });
 
-  it('serves no new reader once its endpoint has moved on to a replica', async () => {
+  it('gets no new reader once its load balancer has moved on to a replica', async () => {
     const [a, b] = await startNodes();
     replicate(b, a);
     await using balancer = await startProxy({ host: a.host, to: addressOnly(a) });
