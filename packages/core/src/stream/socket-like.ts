@@ -1,10 +1,9 @@
-import type { AddressInfo, Socket, SocketReadyState } from 'node:net';
+import type { Socket, SocketReadyState } from 'node:net';
 import { Duplex } from 'node:stream';
 import { inspect } from 'node:util';
 import type { NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
 import { SwitchmasterError } from '../errors.ts';
-import type { StreamAddress } from './types.ts';
 
 /** Emitted instead of `finish` if some of what was written could not be sent. */
 export const unfinished: unique symbol = Symbol('unfinished');
@@ -14,7 +13,6 @@ type NewerSocket = Socket & { setTypeOfService?(tos: number): unknown };
 
 /** The members of `net.Socket`, for a stream whose sockets change. */
 export abstract class SocketLike extends Duplex {
-  address: StreamAddress | undefined;
   announcedAddress: NodeAddress | undefined;
   remoteAddress: string | undefined;
   remotePort: number | undefined;
@@ -50,6 +48,11 @@ export abstract class SocketLike extends Duplex {
 
   get bufferSize(): number {
     return this.queuedBytes;
+  }
+
+  address(): ReturnType<Socket['address']> {
+    const { localAddress: address, localFamily: family, localPort: port } = this;
+    return address === undefined ? {} : { address, family, port };
   }
 
   connect(): never {
@@ -121,9 +124,7 @@ export abstract class SocketLike extends Duplex {
     Object.assign(this, { remoteAddress, remotePort, remoteFamily, localAddress, localPort, localFamily });
     this.autoSelectFamilyAttemptedAddresses = socket?.autoSelectFamilyAttemptedAddresses;
     this.encrypted = socket !== undefined && 'encrypted' in socket;
-    const local = { address: localAddress ?? '', family: localFamily ?? '', port: localPort ?? 0 };
     this.announcedAddress = announced ?? { host: remoteAddress ?? '', port: remotePort ?? 0 };
-    this.address = streamAddress(local, this.announcedAddress);
   }
 
   protected configureSockets(): this {
@@ -162,11 +163,4 @@ export abstract class SocketLike extends Duplex {
     writing.removeAllListeners('timeout');
     writing.setTimeout(timeout, () => this.timeout && this.#activeAt === activeAt && this.emit('timeout'));
   }
-}
-
-/** `address` is a method of a socket, and was released as a property of the stream. This value serves as both. */
-function streamAddress(local: AddressInfo, announced: NodeAddress): StreamAddress {
-  const asValue = { value: () => announced };
-  const address = Object.assign(() => ({ ...local }), announced);
-  return Object.defineProperties(address, { toJSON: asValue, [inspect.custom]: asValue });
 }

@@ -1,14 +1,11 @@
-import type { AddressInfo, Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { NodeAddress } from '../address.ts';
-
-/** The announced address of a server. Called like `socket.address()`, it returns the local address of the connection. */
-export type StreamAddress = NodeAddress & (() => AddressInfo);
 
 /** The members that a failover stream shares with `net.Socket`. The addresses are those of the current or last server. */
 type SocketMembers = Pick<
   Socket,
-  'bytesRead' | 'bytesWritten' | 'connecting' | 'readyState' | 'destroySoon'
+  'address' | 'bytesRead' | 'bytesWritten' | 'connecting' | 'readyState' | 'destroySoon'
 > & {
   readonly [Name in 'timeout' | 'localAddress' | 'localPort' | 'localFamily' | 'remoteFamily']:
     | Socket[Name]
@@ -38,8 +35,6 @@ export interface FailoverStream extends Duplex, SocketMembers {
   readonly hasOnlyReplica?: boolean;
   /** @internal The bytes received on the current connection to the master. `bytesRead` also counts a replica's replies. */
   readonly masterBytesRead?: number | undefined;
-  /** The current or last server. `undefined` until `connect`. */
-  readonly address: StreamAddress | undefined;
   /** The current or last server, as the sentinels announce it. `undefined` until `connect`. */
   readonly announcedAddress: NodeAddress | undefined;
   readonly remoteAddress: string | undefined;

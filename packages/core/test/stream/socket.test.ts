@@ -198,14 +198,11 @@ describe('the type of service', () => {
   });
 });
 
-test('`address` is also the announced address', async () => {
+test('`announcedAddress` is the master, once the stream has connected', async () => {
   const { stream, send } = rawClient(resolver);
+  expect([stream.announcedAddress, stream.address()]).toEqual([undefined, {}]);
   await send('PING');
-  const announced = { host: master.host, port: master.port };
-  expect([stream.address?.port, JSON.stringify(stream.address)]).toEqual([
-    master.port,
-    JSON.stringify(announced),
-  ]);
+  expect(stream.announcedAddress).toEqual({ host: master.host, port: master.port });
 });
 
 test.each([

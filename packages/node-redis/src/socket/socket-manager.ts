@@ -163,8 +163,8 @@ export class SocketManager {
 
   get #server(): { readonly host: string; readonly port?: number } {
     const { name, current } = this.#context.lease;
-    const address = [...this.#bridges.values()].findLast(({ stream }) => stream.address)?.stream.address;
-    return address ?? current?.topology.master ?? { host: `sentinel:${name}` };
+    const addresses = [...this.#bridges.values()].map(({ stream }) => stream.announcedAddress);
+    return addresses.findLast(Boolean) ?? current?.topology.master ?? { host: `sentinel:${name}` };
   }
 
   #open(socket: Socket): void {
