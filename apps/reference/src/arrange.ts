@@ -1,19 +1,12 @@
-import {
-  Comment,
-  CommentTag,
-  ReferenceType,
-  type DeclarationReflection,
-  type ProjectReflection,
-} from 'typedoc';
+import { Comment, CommentTag, type DeclarationReflection, type ProjectReflection } from 'typedoc';
 import { mainExports, moduleSummaries } from './modules.ts';
 
 const mainGroup = 'Start here';
 
 export const groupOrder: string[] = [mainGroup, 'Functions', 'Classes', '*'];
 
-/** Removes adapter options, describes the modules and groups the main exports. Call it before TypeDoc sorts. */
+/** Describes the modules and groups the main exports. Call it before TypeDoc sorts. */
 export function arrange(project: ProjectReflection): void {
-  hideAdapterOptions(project);
   for (const entry of project.children ?? []) {
     const text = moduleSummaries.get(entry.name);
     if (text !== undefined) entry.comment = new Comment([{ kind: 'text', text }]);
@@ -28,24 +21,6 @@ export function orderMainExports(project: ProjectReflection): void {
     if (title === mainGroup)
       children.sort((a, b) => mainExports.indexOf(a.name) - mainExports.indexOf(b.name));
   }
-}
-
-/**
- * Shows `createFailoverStream()` with the options for applications. An overload cannot do this, because the callbacks
- * in an adapter's options would lose their types.
- */
-function hideAdapterOptions(project: ProjectReflection): void {
-  const find = (name: string): DeclarationReflection => {
-    const found = project.getChildByName(['@switchmaster/core', name]);
-    if (!found?.isDeclaration()) throw new Error(`@switchmaster/core does not export ${name}.`);
-    return found;
-  };
-  const shown = find('FailoverStreamOptions');
-  for (const parameter of find('createFailoverStream').signatures?.[0]?.parameters ?? []) {
-    if (parameter.name === 'options')
-      parameter.type = ReferenceType.createResolvedReference(shown.name, shown, project);
-  }
-  project.removeReflection(find('AdapterStreamOptions'));
 }
 
 function addToGroup(declaration: DeclarationReflection, text: string): void {

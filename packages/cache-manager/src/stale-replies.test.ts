@@ -100,15 +100,18 @@ test.each<[string, (store: SwitchmasterStore) => Promise<unknown>, unknown, stri
   ['delete()', (store) => store.delete('a'), true, undefined],
   ['set()', (store) => store.set('a', 'new value'), true, 'new value'],
   ['setMany()', (store) => store.setMany([{ key: 'a', value: 'new value' }]), [true], 'new value'],
-])('%s is repeated with throwOnErrors if the old master replies after the failover', async (_, change, result, value) => {
-  const deployment = new Deployment({ throwOnErrors: true });
-  deployment.delayReplies();
-  const changed = change(deployment.store);
-  await deployment.failover(false);
-  deployment.deliverReplies();
-  expect(await changed).toEqual(result);
-  expect(deployment.promoted.get('cache::a')).toBe(value);
-});
+])(
+  '%s is repeated with throwOnErrors if the old master replies after the failover',
+  async (_, change, result, value) => {
+    const deployment = new Deployment({ throwOnErrors: true });
+    deployment.delayReplies();
+    const changed = change(deployment.store);
+    await deployment.failover(false);
+    deployment.deliverReplies();
+    expect(await changed).toEqual(result);
+    expect(deployment.promoted.get('cache::a')).toBe(value);
+  },
+);
 
 test('a set() deletes its key if the old master replies after the failover', async () => {
   const deployment = new Deployment();

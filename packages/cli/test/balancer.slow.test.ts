@@ -1,11 +1,6 @@
-import {
-  createResolver,
-  createServers,
-  formatAddress,
-  type NodeAddress,
-  parseAddress,
-  sameAddress,
-} from '@switchmaster/core';
+import { createResolver, formatAddress, type NodeAddress } from '@switchmaster/core';
+import { parseAddress, sameAddress } from '@switchmaster/core/internal';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';

@@ -4,7 +4,8 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { createServers, type NodeAddress, type ServerOptions } from '@switchmaster/core';
+import type { NodeAddress, ServerOptions } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { closedPort } from '@switchmaster/test-support/closed-port';
 import { selfSignedCertificate, startFakeNode } from '@switchmaster/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';

@@ -1,5 +1,5 @@
 import dns from 'node:dns';
-import { createServers } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openMember } from '../src/servers/member.ts';
 import { findAtSameIp } from '../src/servers/sentinels/host-names.ts';

@@ -1,4 +1,4 @@
-import { createServers } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import {
   eventually,
   type FakeNode,

@@ -1,4 +1,4 @@
-import { createServers } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { startFakeNode } from '@switchmaster/testing';
 import { closedPort } from '@switchmaster/test-support/closed-port';
 import { describe, expect, test } from 'vitest';

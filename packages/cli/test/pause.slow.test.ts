@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { createResolver, createServers } from '@switchmaster/core';
+import { createResolver } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import {
   type Cluster,

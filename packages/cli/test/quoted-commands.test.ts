@@ -1,4 +1,4 @@
-import { createServers } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { expect, test } from 'vitest';
 import { applyFix } from '../src/commands/repair/apply.ts';
 import { runRules } from '../src/diagnosis/run-rules.ts';

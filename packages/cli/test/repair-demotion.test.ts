@@ -1,4 +1,5 @@
-import { createServers, type NodeAddress } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { startCluster, startFakeNode } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { applyFix } from '../src/commands/repair/apply.ts';

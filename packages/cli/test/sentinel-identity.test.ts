@@ -1,6 +1,7 @@
 import dns from 'node:dns';
 import { setMaxListeners } from 'node:events';
-import { createResolver, createServers, formatAddress, type NodeAddress } from '@switchmaster/core';
+import { createResolver, formatAddress, type NodeAddress } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { loopback, requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { eventually, type FakeSentinel, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';

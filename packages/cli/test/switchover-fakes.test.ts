@@ -1,4 +1,5 @@
-import { createServers, formatAddress } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { defaultLimits, SwitchoverContext } from '../src/commands/switchover/context.ts';

@@ -1,4 +1,4 @@
-import { createServers } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { describe, expect, test } from 'vitest';
 import { defaultLimits, SwitchoverContext } from '../src/commands/switchover/context.ts';

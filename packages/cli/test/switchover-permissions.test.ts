@@ -1,4 +1,4 @@
-import { createServers } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { type Cluster, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findMissingPermissions } from '../src/commands/switchover/permissions.ts';

@@ -1,4 +1,4 @@
-import { createServers } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { type FakeNode, startFakeNode } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { defaultLimits, type Progress, SwitchoverContext } from '../src/commands/switchover/context.ts';

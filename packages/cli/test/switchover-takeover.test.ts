@@ -1,4 +1,5 @@
-import { createServers, formatAddress } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import {
   eventually,
   type FakeNode,

@@ -1,4 +1,4 @@
-import { createServers } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { defaultLimits, SwitchoverContext } from '../src/commands/switchover/context.ts';

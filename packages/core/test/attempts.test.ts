@@ -1,7 +1,7 @@
 import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { createResolver, formatAddress, isSwitchmasterError, type Resolver } from '../src/index.ts';
-import { FollowingConnection } from '../src/adapter/index.ts';
+import { FollowingConnection } from '../src/connection/following-connection.ts';
 import {
   addressOnly,
   at,

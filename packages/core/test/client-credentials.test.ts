@@ -3,13 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { allowWarning } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, startFakeNode, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import {
-  clientCredentials,
-  providerCredentials,
-  ResolverLease,
-  withClientDefaults,
-  type ClientCredentialsInput,
-} from '../src/adapter/index.ts';
+import { clientCredentials, ResolverLease, type ClientCredentialsInput } from '../src/adapter/index.ts';
+import { providerCredentials } from '../src/auth/client-credentials.ts';
+import { withClientDefaults } from '../src/options/client.ts';
 import {
   createResolver,
   formatAddress,

@@ -10,7 +10,7 @@ import {
   type FakeNode,
 } from '@switchmaster/testing';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { FollowingConnection } from '../src/adapter/index.ts';
+import { FollowingConnection } from '../src/connection/following-connection.ts';
 import {
   addressOf,
   createClientFactory,

@@ -1,7 +1,7 @@
 import { eventually, startCluster, retryOnStall, until, type Observer } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { addressOf, confirmWrite, createClientFactory, formatAddress, type Resolver } from '../src/index.ts';
-import { FollowingConnection } from '../src/adapter/index.ts';
+import { FollowingConnection } from '../src/connection/following-connection.ts';
 import { addressOnly, sendCommand, assertNoLeaks, Recorder, resolverOf, within, write } from './support.ts';
 
 assertNoLeaks();

@@ -3,7 +3,8 @@ import { closedAddress, closedPort } from '@switchmaster/test-support/closed-por
 import { eventually } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { formatAddress, type Follower, type Resolver, type ResolverOptions } from '../src/index.ts';
-import { FollowingConnection, ResolverLease } from '../src/adapter/index.ts';
+import { FollowingConnection } from '../src/connection/following-connection.ts';
+import { ResolverLease } from '../src/adapter/index.ts';
 import { at, assertNoLeaks, fastResolver, startFakes, within, type Fakes } from './support.ts';
 
 assertNoLeaks();

@@ -10,7 +10,7 @@ import {
   type ReplicaSelector,
   type Resolver,
 } from '../src/index.ts';
-import { FollowingConnection } from '../src/adapter/index.ts';
+import { FollowingConnection } from '../src/connection/following-connection.ts';
 import { addressOnly, assertNoLeaks, fastResolver, startFakes, within } from './support.ts';
 
 assertNoLeaks();

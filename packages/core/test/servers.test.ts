@@ -9,7 +9,9 @@ import {
   startFakeNode,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { createSentinelSet, createServers, ReplyError } from '../src/index.ts';
+import { createSentinelSet } from '../src/index.ts';
+import { createServers } from '../src/adapter/servers.ts';
+import { ReplyError } from '../src/wire/resp/reply.ts';
 import { at, assertNoLeaks, startServer, within } from './support.ts';
 
 assertNoLeaks();

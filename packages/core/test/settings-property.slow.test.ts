@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { selfSignedCertificate } from '@switchmaster/testing';
 import { afterAll, expect, it, vi } from 'vitest';
-import { withClientDefaults } from '../src/adapter/index.ts';
+import { withClientDefaults } from '../src/options/client.ts';
 import { createSentinelSet, isSwitchmasterError, optionsFromEnv, type Deployment } from '../src/index.ts';
 import { parseResolverOptions, parseSetOptions } from '../src/options/deployment.ts';
 import { envVarNamesFor, type EnvironmentKey } from '../src/options/variables.ts';

@@ -1,6 +1,6 @@
 import { selfSignedCertificate } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { createServers } from '../src/index.ts';
+import { createServers } from '../src/adapter/servers.ts';
 import { assertNoLeaks, startServer } from './support.ts';
 
 assertNoLeaks();

@@ -19,7 +19,7 @@ import {
   type Deployment,
   type Resolver,
 } from '../src/index.ts';
-import { FollowingConnection } from '../src/adapter/index.ts';
+import { FollowingConnection } from '../src/connection/following-connection.ts';
 import { parseResolverOptions } from '../src/options/deployment.ts';
 import { NodeSet } from '../src/standalone/node-set.ts';
 import type { ParsedNodeSetOptions } from '../src/standalone/types.ts';

@@ -1,7 +1,8 @@
 import { connect, type Socket } from 'node:net';
 import { eventually, selfSignedCertificate, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
-import { createResolver, createServers } from '../src/index.ts';
+import { createResolver } from '../src/index.ts';
+import { createServers } from '../src/adapter/servers.ts';
 import { assertNoLeaks, fastTimeouts, startServer } from './support.ts';
 
 assertNoLeaks();

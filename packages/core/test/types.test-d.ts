@@ -6,8 +6,6 @@ import {
   createClientFactory,
   createResolver,
   createSentinelSet,
-  isResolver,
-  isSentinelSet,
   isSwitchmasterError,
   type ClientFactory,
   type DiagnosticMessages,
@@ -26,6 +24,8 @@ import {
   type SwitchmasterErrorCode,
   type TopologySnapshot,
 } from '../src/index.ts';
+import { isResolver } from '../src/resolver/internals.ts';
+import { isSentinelSet } from '../src/sentinels/types.ts';
 
 declare const resolver: Resolver;
 declare const signal: AbortSignal;

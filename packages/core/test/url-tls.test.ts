@@ -2,16 +2,17 @@ import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { eventually, selfSignedCertificate, type Address } from '@switchmaster/testing';
 import { afterEach, expect, it, vi } from 'vitest';
-import { nodeConnectionOptions, withClientDefaults } from '../src/adapter/index.ts';
+import { nodeConnectionOptions } from '../src/connection/node-options.ts';
+import { withClientDefaults } from '../src/options/client.ts';
 import {
   createResolver,
   createSentinelSet,
   formatAddress,
-  sameAddress,
   type Credentials,
   type Resolver,
   type ServerOptions,
 } from '../src/index.ts';
+import { sameAddress } from '../src/address.ts';
 import { parseResolverOptions } from '../src/options/deployment.ts';
 import { resolverFromParsed } from '../src/resolver/resolver.ts';
 import type { ParsedSetOptions } from '../src/sentinels/types.ts';

@@ -2,7 +2,7 @@ import { supportsZones } from '@switchmaster/test-support/server-version';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { addressOf, createResolver, sameZone } from '../src/index.ts';
-import { FollowingConnection } from '../src/adapter/index.ts';
+import { FollowingConnection } from '../src/connection/following-connection.ts';
 import { addressOnly, assertNoLeaks, within } from './support.ts';
 
 assertNoLeaks();

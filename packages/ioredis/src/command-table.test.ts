@@ -1,7 +1,6 @@
 import { hasFlag, list } from '@ioredis/commands';
 import commands from '@ioredis/commands/built/commands.json' with { type: 'json' };
-import { withRemainingTimeout } from '@switchmaster/core/adapter';
-import { commandInfo } from '@switchmaster/core/internal';
+import { commandInfo, withRemainingTimeout } from '@switchmaster/core/internal';
 import { Command } from 'ioredis';
 import { expect, it } from 'vitest';
 

@@ -1,4 +1,5 @@
-import { sameAddress, type ReplicaSelector, type ReadableReplica } from '@switchmaster/core';
+import type { ReadableReplica, ReplicaSelector } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 
 /** A replica in the form that ioredis uses. */
 interface Slave {

@@ -1,8 +1,13 @@
 // The errors for a client's options that ask for TLS, credentials, a database, durability or a route, and would be ignored.
 
 import { SwitchmasterError, type Deployment, type Resolver } from '@switchmaster/core';
-import { parseDurable, parseReadReplicas } from '@switchmaster/core/adapter';
-import { hasPlainNodes, unappliedServerOptions, valuesInEffect } from '@switchmaster/core/internal';
+import {
+  hasPlainNodes,
+  parseDurable,
+  parseReadReplicas,
+  unappliedServerOptions,
+  valuesInEffect,
+} from '@switchmaster/core/internal';
 import type { ClientOptions } from './options.ts';
 import { optionNames } from './sentinel-options.ts';
 

@@ -1,7 +1,8 @@
 import { Injectable, Scope, type DynamicModule } from '@nestjs/common';
 import { LazyModuleLoader } from '@nestjs/core';
 import { EventEmitter2, EventEmitterModule } from '@nestjs/event-emitter';
-import { isResolver, type Resolver } from '@switchmaster/core';
+import type { Resolver } from '@switchmaster/core';
+import { isResolver } from '@switchmaster/core/internal';
 import { expectWarnings } from '@switchmaster/test-support/warnings';
 import {
   eventually,

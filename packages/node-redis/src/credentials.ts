@@ -1,5 +1,6 @@
 import type { Credentials, CredentialsProvider } from '@switchmaster/core';
-import { clientCredentials, providerCredentials } from '@switchmaster/core/adapter';
+import { clientCredentials } from '@switchmaster/core/adapter';
+import { providerCredentials } from '@switchmaster/core/internal';
 
 /** The options with which a node-redis client authenticates. */
 export interface CredentialOptions {

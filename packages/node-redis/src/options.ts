@@ -1,10 +1,11 @@
+import { SwitchmasterError, type DurableWriteOptions, type ReadReplicasOptions } from '@switchmaster/core';
 import {
-  SwitchmasterError,
+  parseDurable,
+  parseReadReplicas,
+  parseRole,
+  RecentWrites,
   type AdapterStreamOptions,
-  type DurableWriteOptions,
-  type ReadReplicasOptions,
-} from '@switchmaster/core';
-import { parseDurable, parseReadReplicas, parseRole, RecentWrites } from '@switchmaster/core/adapter';
+} from '@switchmaster/core/internal';
 import type { CredentialOptions } from './credentials.ts';
 
 /** The options that switchmaster adds to `createClient()`, `createClientPool()` and `createSentinel()`. */

@@ -1,12 +1,13 @@
 import { createSecureContext, type TlsOptions } from 'node:tls';
+import { SwitchmasterError, type DurableWriteOptions, type ReadReplicasOptions } from '@switchmaster/core';
 import {
+  checkDeploymentKeys,
   parseAddress,
-  SwitchmasterError,
-  type DurableWriteOptions,
-  type ReadReplicasOptions,
-} from '@switchmaster/core';
-import { parseDurable, parseReadReplicas } from '@switchmaster/core/adapter';
-import { checkDeploymentKeys, resolverNames, validate } from '@switchmaster/core/internal';
+  parseDurable,
+  parseReadReplicas,
+  resolverNames,
+  validate,
+} from '@switchmaster/core/internal';
 
 /** Where to listen: a port, `host:port`, or the path of a Unix socket, which must contain a slash. */
 export type ListenAddress = number | string;

@@ -24,16 +24,10 @@ export interface Proxy extends AsyncDisposable {
   readonly replicas: BoundAddress | undefined;
   /** The address of the health checks and metrics. */
   readonly status: BoundAddress | undefined;
-  /** Live counters and gauges. {@link CreatedProxy} has their exact type. */
-  // oxlint-disable-next-line typescript/no-explicit-any -- Released programs both read it, and omit it in mocks.
-  readonly stats?: any;
+  /** Live counters and gauges. */
+  readonly stats: Readonly<ProxyStats>;
   /** Stops accepting clients, and closes each one as soon as it has its replies. */
   close(options?: CloseOptions): Promise<void>;
-}
-
-/** The result of `createProxy()`: a {@link Proxy} with the members that a mock may omit. */
-export interface CreatedProxy extends Proxy {
-  readonly stats: Readonly<ProxyStats>;
   /**
    * Serves a renewed certificate to new clients. Connected clients are not affected, and options that are left out keep
    * their values.
@@ -55,10 +49,7 @@ export interface CreatedProxy extends Proxy {
  * const proxy = await createProxy({ name: 'mymaster', sentinels: ['s1:26379'] }, { listen: 6379 });
  * await proxy.close();
  */
-export async function createProxy(
-  source: Resolver | Deployment,
-  options: ProxyOptions,
-): Promise<CreatedProxy> {
+export async function createProxy(source: Resolver | Deployment, options: ProxyOptions): Promise<Proxy> {
   checkSource(source);
   const settings = parseProxyOptions(options);
   const lease = new ResolverLease(source);

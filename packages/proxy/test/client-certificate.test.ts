@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { connectRedis, selfSignedCertificate, startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { createProxy, type BoundAddress, type CreatedProxy, type ProxyOptions } from '../src/index.ts';
+import { createProxy, type BoundAddress, type Proxy, type ProxyOptions } from '../src/index.ts';
 import { portOf } from './support.ts';
 
 const { ca, cert, key } = selfSignedCertificate();
@@ -24,7 +24,7 @@ async function start(
   { name, sentinels }: Cluster,
   node: { tls: Partial<typeof tls>; password?: string },
   options: Partial<ProxyOptions> = {},
-): Promise<CreatedProxy> {
+): Promise<Proxy> {
   const source = { name, sentinels: [...sentinels], sentinel: { tls }, node };
   const proxy = await createProxy(source, { listen: 0, ...options });
   onTestFinished(() => proxy.close({ graceMs: 0 }));

@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net';
 import { createResolver, SwitchmasterError } from '@switchmaster/core';
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { createProxy, type CreatedProxy } from '../src/index.ts';
+import { createProxy, type Proxy } from '../src/index.ts';
 import { portOf, startProxy } from './support.ts';
 
 let cluster: Cluster;
@@ -13,10 +13,7 @@ beforeAll(
 afterAll(() => cluster.stop());
 
 /** Connects a client, and sends `command` to the server. `rest` is what the client receives until it is closed. */
-async function establish(
-  proxy: CreatedProxy,
-  command = '',
-): Promise<{ socket: Socket; rest: Promise<string> }> {
+async function establish(proxy: Proxy, command = ''): Promise<{ socket: Socket; rest: Promise<string> }> {
   const socket = connect(portOf(proxy.address)).on('error', () => {});
   onTestFinished(() => void socket.destroy());
   const expected = proxy.stats.commands + (command ? 2 : 1);

@@ -13,7 +13,7 @@ import {
   type ClusterNode,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import type { CreatedProxy, ProxyOptions } from '../src/index.ts';
+import type { Proxy, ProxyOptions } from '../src/index.ts';
 import { portOf, startProxy } from './support.ts';
 
 let cluster: Cluster;
@@ -27,7 +27,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-async function startTestProxy(options: Partial<ProxyOptions>): Promise<CreatedProxy> {
+async function startTestProxy(options: Partial<ProxyOptions>): Promise<Proxy> {
   const proxy = await startProxy(cluster, options);
   onTestFinished(() => proxy.close({ graceMs: 0 }));
   await proxy.resolver.master();
@@ -35,7 +35,7 @@ async function startTestProxy(options: Partial<ProxyOptions>): Promise<CreatedPr
 }
 
 /** Returns a socket whose PING has been answered. */
-async function connectSocket(proxy: CreatedProxy): Promise<Socket> {
+async function connectSocket(proxy: Proxy): Promise<Socket> {
   const socket = connect(portOf(proxy.address)).on('error', () => {});
   onTestFinished(() => void socket.destroy());
   socket.write('PING\r\n');

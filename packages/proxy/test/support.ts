@@ -1,15 +1,9 @@
 import type { Cluster, ClusterNode, RedisClient } from '@switchmaster/testing';
 import { connectRedis, Writer, type WriterOptions } from '@switchmaster/testing';
-import {
-  createProxy,
-  type BoundAddress,
-  type CreatedProxy,
-  type Proxy,
-  type ProxyOptions,
-} from '../src/index.ts';
+import { createProxy, type BoundAddress, type Proxy, type ProxyOptions } from '../src/index.ts';
 
 /** Starts a proxy for `cluster` on a free port. */
-export function startProxy(cluster: Cluster, options: Partial<ProxyOptions> = {}): Promise<CreatedProxy> {
+export function startProxy(cluster: Cluster, options: Partial<ProxyOptions> = {}): Promise<Proxy> {
   return createProxy({ name: cluster.name, sentinels: [...cluster.sentinels] }, { listen: 0, ...options });
 }
 

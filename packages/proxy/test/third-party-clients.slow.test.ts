@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { type Cluster, startCluster, until } from '@switchmaster/testing';
 import { createClient } from 'redis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { CreatedProxy } from '../src/index.ts';
+import type { Proxy } from '../src/index.ts';
 import { portOf, startProxy } from './support.ts';
 
 /** Debian's Python packages are installed for this interpreter, which may not be the first in PATH. */
@@ -15,7 +15,7 @@ const phpWriter = fileURLToPath(new URL('programs/writer.php', import.meta.url))
 
 describe('clients without Sentinel support keep their connections through a planned failover', () => {
   let cluster: Cluster;
-  let proxy: CreatedProxy;
+  let proxy: Proxy;
   beforeAll(async () => {
     cluster = await startCluster();
     proxy = await startProxy(cluster);

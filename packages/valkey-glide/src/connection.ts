@@ -1,16 +1,19 @@
 import { clearTimeout, setTimeout } from 'node:timers';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import {
-  createFailoverStream,
   isSwitchmasterError,
   SwitchmasterError,
-  type AdapterStreamOptions,
   type Credentials,
   type Deployment,
   type FailoverStream,
   type Resolver,
 } from '@switchmaster/core';
-import { clientCredentials, nodeConnectionOptions, ResolverLease } from '@switchmaster/core/adapter';
+import { clientCredentials, ResolverLease } from '@switchmaster/core/adapter';
+import {
+  createAdapterStream,
+  nodeConnectionOptions,
+  type AdapterStreamOptions,
+} from '@switchmaster/core/internal';
 import { GlideClient } from '@valkey/valkey-glide';
 import { PrivateListener } from './listener.ts';
 import { credentialsOf, glideConfigOf, tlsOf, usesIam, type GlideOptions } from './options.ts';
@@ -144,7 +147,7 @@ export class Connection {
   }
 
   #createStream(options: AdapterStreamOptions): FailoverStream {
-    const stream = createFailoverStream(this.resolver, {
+    const stream = createAdapterStream(this.resolver, {
       ...options,
       database: 0,
       previous: this.#closedStream,

@@ -1,5 +1,4 @@
-import { nodeConnectionOptions, withRemainingTimeout } from '@switchmaster/core/adapter';
-import { commandInfo } from '@switchmaster/core/internal';
+import { commandInfo, nodeConnectionOptions, withRemainingTimeout } from '@switchmaster/core/internal';
 import { GlideClient, type Decoder, type GlideClientConfiguration } from '@valkey/valkey-glide';
 import { Calls, type CallKind } from './calls.ts';
 import { closedError } from './errors.ts';

@@ -1,15 +1,18 @@
 import {
   sameZone,
   SwitchmasterError,
-  type AdapterStreamOptions,
   type Credentials,
   type DurableWriteOptions,
   type NodeAddress,
   type ReadReplicasOptions,
   type ServerOptions,
 } from '@switchmaster/core';
-import { parseDurable, parseReadReplicas } from '@switchmaster/core/adapter';
-import { validate } from '@switchmaster/core/internal';
+import {
+  parseDurable,
+  parseReadReplicas,
+  validate,
+  type AdapterStreamOptions,
+} from '@switchmaster/core/internal';
 import * as glide from '@valkey/valkey-glide';
 import type { GlideClientConfiguration } from '@valkey/valkey-glide';
 

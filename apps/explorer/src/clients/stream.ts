@@ -1,10 +1,10 @@
-import { createFailoverStream } from '@switchmaster/core';
+import { createAdapterStream } from '@switchmaster/core/internal';
 import { commonOptions, type ClientFactory } from './client.ts';
 import { RawClient } from './raw.ts';
 
 export const create: ClientFactory = ({ resolver, options }, transcript) => {
   const { inFlight, reconnect, timeoutMs, halfWrites } = options;
-  const stream = createFailoverStream(resolver.asResolver, {
+  const stream = createAdapterStream(resolver.asResolver, {
     ...commonOptions(options),
     inFlight,
     reconnect,

@@ -1,4 +1,5 @@
-import { formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import { quote } from '../terminal/quote.ts';
 import { list } from '../terminal/format.ts';
 import { isQueryable, isSameProcess, type NodeSnapshot, type Snapshot } from '../snapshot/snapshot.ts';

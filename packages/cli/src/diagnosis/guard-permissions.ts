@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { formatAddress, ReplyError } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import type { Deployment } from '../servers/deployment.ts';
 import { query, type Member } from '../servers/member.ts';
 import type { Diagnosis } from './run-rules.ts';

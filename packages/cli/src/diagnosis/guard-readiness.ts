@@ -1,4 +1,4 @@
-import { minDownAfterMs } from '@switchmaster/core/internal';
+import { minDownAfterMs } from '@switchmaster/core/internal/cli';
 import type { Diagnosis } from './run-rules.ts';
 import { type Snapshot, monitoringSentinels, otherNames } from '../snapshot/snapshot.ts';
 import { list } from '../terminal/format.ts';

@@ -1,4 +1,4 @@
-import { addressKey } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
 import type { Precondition } from './advice.ts';
 import { isFailingOver, masterState } from '../snapshot/master-state.ts';
 import { stuckLeaderFirst } from './recovery/stuck-leader.ts';

@@ -1,5 +1,6 @@
-import { createServers, formatAddress, isSwitchmasterError, type ServerOptions } from '@switchmaster/core';
+import { formatAddress, isSwitchmasterError, type ServerOptions } from '@switchmaster/core';
 import { parseSetting } from '@switchmaster/core/internal';
+import { createServers } from '@switchmaster/core/internal/cli';
 import type { Command } from 'commander';
 import {
   checkEnvironment,

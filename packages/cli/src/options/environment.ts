@@ -1,4 +1,5 @@
-import { checkVariables, envVarNamesFor, parseLocation, settingsFromEnv } from '@switchmaster/core/internal';
+import { parseLocation } from '@switchmaster/core/internal';
+import { checkVariables, envVarNamesFor, settingsFromEnv } from '@switchmaster/core/internal/cli';
 import { asUsage } from '../terminal/errors.ts';
 import type { SettingPath } from './origin.ts';
 import type { Settings } from './settings.ts';

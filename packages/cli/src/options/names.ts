@@ -1,10 +1,5 @@
-import {
-  createServers,
-  type NodeAddress,
-  ReplyError,
-  type ServerKind,
-  type Servers,
-} from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { createServers, ReplyError, type ServerKind, type Servers } from '@switchmaster/core/internal/cli';
 import { recordTimeout, rejectionError, type TimedOutServers } from '../servers/deployment.ts';
 import { toRows, toStrings } from '../servers/replies.ts';
 import type { UnnamedConnectionOptions } from '../servers/connection-options.ts';

@@ -1,4 +1,5 @@
-import { addressKey, createServers } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
+import { createServers } from '@switchmaster/core/internal/cli';
 import type { Source } from './origin.ts';
 import type { ServerSettings, Settings } from './settings.ts';
 import { hasLogin, masterNameInUrl, onlyHosts, withoutName } from './url.ts';

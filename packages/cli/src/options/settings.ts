@@ -1,5 +1,5 @@
-import type { SentinelSetOptions, ServerKind } from '@switchmaster/core';
-import type { DeploymentEnvironment, ServerEnvironment } from '@switchmaster/core/internal';
+import type { SentinelSetOptions } from '@switchmaster/core';
+import type { DeploymentEnvironment, ServerEnvironment, ServerKind } from '@switchmaster/core/internal/cli';
 
 export type ServerSettings = ServerEnvironment;
 export type Kind = ServerKind;

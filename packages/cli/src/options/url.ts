@@ -1,11 +1,11 @@
-import { createServers } from '@switchmaster/core';
 import {
+  createServers,
   formatDeploymentUrl,
   parseDeploymentUrl,
   splitUrls,
   urlParts,
   type UrlParts,
-} from '@switchmaster/core/internal';
+} from '@switchmaster/core/internal/cli';
 
 /** Whether the scheme of a URL lacks `+sentinel`. */
 export function isPlainUrl(url: string | undefined): url is string {

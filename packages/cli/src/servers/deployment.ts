@@ -1,13 +1,6 @@
-import {
-  addressKey,
-  createServers,
-  formatAddress,
-  isSwitchmasterError,
-  type ReplyError,
-  SwitchmasterError,
-  type NodeAddress,
-  type Servers,
-} from '@switchmaster/core';
+import { formatAddress, isSwitchmasterError, SwitchmasterError, type NodeAddress } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
+import { createServers, type ReplyError, type Servers } from '@switchmaster/core/internal/cli';
 import type { ConnectionOptions } from './connection-options.ts';
 import { type Member, openMember } from './member.ts';
 import { toRows } from './replies.ts';

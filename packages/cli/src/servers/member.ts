@@ -1,11 +1,11 @@
+import type { NodeAddress } from '@switchmaster/core';
 import {
-  type NodeAddress,
-  type Reply,
   ReplyError,
+  type Reply,
   type ServerConnection,
   type ServerKind,
   type Servers,
-} from '@switchmaster/core';
+} from '@switchmaster/core/internal/cli';
 
 /** A sentinel or node, with either a connection or the error that prevented one. */
 export interface Member {

@@ -1,4 +1,5 @@
-import { type NodeAddress, type Reply, ReplyError } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { ReplyError, type Reply } from '@switchmaster/core/internal/cli';
 import type { ReconnectingConnection } from './reconnecting-connection.ts';
 
 export const killClients: readonly string[][] = ['normal', 'pubsub'].map((type) => [

@@ -1,12 +1,11 @@
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
 import {
-  formatAddress,
   ReplyError,
-  type NodeAddress,
   type Reply,
   type ServerConnection,
   type ServerKind,
   type Servers,
-} from '@switchmaster/core';
+} from '@switchmaster/core/internal/cli';
 
 /** A connection to one server that reconnects on demand, because a role change closes all client connections. */
 export class ReconnectingConnection implements Disposable {

@@ -1,7 +1,6 @@
 // Core's parsers throw on an error reply. The CLI continues without such a reply, so it gets an empty result here.
 
-import type { Reply } from '@switchmaster/core';
-import { asMap, parseInfo as parseInfoText } from '@switchmaster/core/internal/cli';
+import { asMap, parseInfo as parseInfoText, type Reply } from '@switchmaster/core/internal/cli';
 
 export { parseNumber as toNumber, toAddress } from '@switchmaster/core/internal/cli';
 

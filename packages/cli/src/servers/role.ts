@@ -1,5 +1,5 @@
-import type { NodeAddress, Reply } from '@switchmaster/core';
-import { parseNodeRole } from '@switchmaster/core/internal/cli';
+import type { NodeAddress } from '@switchmaster/core';
+import { parseNodeRole, type Reply } from '@switchmaster/core/internal/cli';
 import { toStrings } from './replies.ts';
 import type { ReconnectingConnection } from './reconnecting-connection.ts';
 

@@ -1,4 +1,4 @@
-import { ReplyError } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import type { ReconnectingConnection } from './reconnecting-connection.ts';
 
 /**

@@ -1,4 +1,5 @@
-import { addressKey, type Servers } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
+import type { Servers } from '@switchmaster/core/internal/cli';
 import { type Member, openMember } from '../servers/member.ts';
 import { clientRows, type Row } from '../servers/replies.ts';
 import { QueryRunner } from './query-runner.ts';

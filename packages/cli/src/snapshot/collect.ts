@@ -1,4 +1,5 @@
-import { addressKey, type NodeAddress, sameAddress } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { addressKey, sameAddress } from '@switchmaster/core/internal';
 import type { Deployment } from '../servers/deployment.ts';
 import { type Member, openMember } from '../servers/member.ts';
 import { toAddress } from '../servers/replies.ts';

@@ -1,4 +1,5 @@
-import { formatAddress, isSwitchmasterError, ReplyError, type ServerKind } from '@switchmaster/core';
+import { formatAddress, isSwitchmasterError } from '@switchmaster/core';
+import { ReplyError, type ServerKind } from '@switchmaster/core/internal/cli';
 import { describeAuthCode } from '../terminal/auth-codes.ts';
 import { withoutPeriod } from '../terminal/format.ts';
 import type { NodeSnapshot, ConnectionFailure } from './snapshot.ts';

@@ -1,4 +1,4 @@
-import { ReplyError, type Reply } from '@switchmaster/core';
+import { ReplyError, type Reply } from '@switchmaster/core/internal/cli';
 import { type Row, toRow } from '../servers/replies.ts';
 import type { QueryRunner } from './query-runner.ts';
 import type { MissingPermission } from './snapshot.ts';

@@ -1,4 +1,4 @@
-import { type Reply, ReplyError } from '@switchmaster/core';
+import { ReplyError, type Reply } from '@switchmaster/core/internal/cli';
 import type { Member } from '../servers/member.ts';
 import { parseReplicaRows } from '../servers/replica-rows.ts';
 import { parseInfo, type Row, toAddress, toRow, toStrings } from '../servers/replies.ts';

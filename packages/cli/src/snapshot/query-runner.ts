@@ -1,7 +1,7 @@
 import { checkServerIdentity, type DetailedPeerCertificate } from 'node:tls';
 import { type Member, query } from '../servers/member.ts';
 import type { Certificate, ConnectionFailure } from './snapshot.ts';
-import { ReplyError, type Reply } from '@switchmaster/core';
+import { ReplyError, type Reply } from '@switchmaster/core/internal/cli';
 import { toConnectionFailure } from './connection-failure.ts';
 
 type Command = readonly [string, ...(string | number)[]];

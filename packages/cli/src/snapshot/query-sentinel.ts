@@ -1,4 +1,4 @@
-import { ReplyError, type Reply } from '@switchmaster/core';
+import { ReplyError, type Reply } from '@switchmaster/core/internal/cli';
 import { query, type Member } from '../servers/member.ts';
 import { parseInfo, toAddress, toRow, toRows, toStrings } from '../servers/replies.ts';
 import type { Sentinel } from '../servers/sentinels/discovery.ts';

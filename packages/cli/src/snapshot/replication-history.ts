@@ -1,5 +1,6 @@
-import { formatAddress, sameAddress } from '@switchmaster/core';
-import { countKeys, lossOnResync } from '@switchmaster/core/internal';
+import { formatAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
+import { countKeys, lossOnResync } from '@switchmaster/core/internal/cli';
 import { isOnline } from '../servers/replica-rows.ts';
 import { toNumber } from '../servers/replies.ts';
 import { count } from '../terminal/format.ts';

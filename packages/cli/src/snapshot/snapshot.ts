@@ -1,5 +1,6 @@
-import { addressKey, formatAddress, sameAddress, type NodeAddress } from '@switchmaster/core';
-import { type MonitoredMaster, parseMonitoredMaster } from '@switchmaster/core/internal';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { addressKey, sameAddress } from '@switchmaster/core/internal';
+import { parseMonitoredMaster, type MonitoredMaster } from '@switchmaster/core/internal/cli';
 import { isOnline, isResponsive } from '../servers/replica-rows.ts';
 import { type Row, toNumber } from '../servers/replies.ts';
 

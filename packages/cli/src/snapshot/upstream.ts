@@ -1,4 +1,4 @@
-import { sameAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import { isOnline, isResponsive } from '../servers/replica-rows.ts';
 import { isRowOf, masterOf, type NodeSnapshot, type Snapshot } from './snapshot.ts';
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { ReplyError, type Reply } from '@switchmaster/core';
+import { ReplyError, type Reply } from '@switchmaster/core/internal/cli';
 import type { Member } from '../servers/member.ts';
 import type { Row } from '../servers/replies.ts';
 import { QueryRunner } from './query-runner.ts';

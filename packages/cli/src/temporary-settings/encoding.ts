@@ -1,4 +1,4 @@
-import { decodeRaisedDownAfter, decodePause } from '@switchmaster/core/internal';
+import { decodePause, decodeRaisedDownAfter } from '@switchmaster/core/internal/cli';
 
 /**
  * Every temporary setting can be restored from the servers alone, because a killed process leaves no state behind

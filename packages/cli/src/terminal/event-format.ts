@@ -3,9 +3,9 @@ import {
   type HoldReason,
   type LossEvent,
   type ReleaseReason,
-  sameAddress,
   type SwitchEvent,
 } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import type { WatchEvent } from './event.ts';
 
 /** `19:40:03.123`, in the machine's time zone. */

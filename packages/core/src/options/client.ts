@@ -30,9 +30,6 @@ export interface DurableOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** {@link DurableOptions} with the defaults applied. */
-export type Durability = Required<{ readonly [Key in keyof DurableOptions]: number }>;
-
 /** The option `durable` with its defaults filled in. */
 export interface ParsedDurable {
   readonly replicas: number | 'all';

@@ -55,13 +55,7 @@ export class NodeObserver {
   ): NodeEndpoint {
     const { source } = this.#owner;
     const { replied } = this.#options.node;
-    const endpoint = endpointAt(
-      address,
-      'node',
-      { ...node, replied },
-      this.#options,
-      this.#fallbacks,
-    );
+    const endpoint = endpointAt(address, 'node', { ...node, replied }, this.#options, this.#fallbacks);
     if (source.adaptEndpoint) return source.adaptEndpoint(endpoint);
     return { ...endpoint, verify: (role) => this.#verify(endpoint, role) };
   }

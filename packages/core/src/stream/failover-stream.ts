@@ -12,7 +12,7 @@ import type { Resolver } from '../resolver/types.ts';
 import type { Credentials } from '../auth/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
 import { Driver } from './driver.ts';
-import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
+import { parseStreamOptions, type AdapterStreamOptions, type FailoverStreamOptions } from './options.ts';
 import { SocketLike, unfinished } from './socket-like.ts';
 import type { FailoverStream } from './types.ts';
 import { warnIfNotConnected, warnOfWait, watchMaster } from './wait-warning.ts';
@@ -24,7 +24,6 @@ import { WriteCallbacks, type Callback, type WriteProgress } from './write-callb
  * commands during the promotion, and restores the session on the new master. While replication keeps up, such a failover
  * loses no acknowledged write. After a crash the stream closes, unless `reconnect` is set.
  *
- * @param options Applications need only those of `FailoverStreamOptions`. The others are for adapters.
  * @throws SwitchmasterError `INVALID_OPTION`.
  *
  * @example
@@ -32,7 +31,15 @@ import { WriteCallbacks, type Callback, type WriteProgress } from './write-callb
  * stream.on('data', (reply) => console.log(String(reply))); // +OK
  * stream.write('SET greeting hello\r\n');
  */
-export function createFailoverStream(resolver: Resolver, options: AdapterStreamOptions = {}): FailoverStream {
+export function createFailoverStream(
+  resolver: Resolver,
+  options: FailoverStreamOptions = {},
+): FailoverStream {
+  return new EngineStream(resolver, options);
+}
+
+/** {@link createFailoverStream} with the further options that adapters need. */
+export function createAdapterStream(resolver: Resolver, options: AdapterStreamOptions = {}): FailoverStream {
   return new EngineStream(resolver, options);
 }
 

@@ -2,7 +2,8 @@ import { once } from 'node:events';
 import { connect as dial, createServer, type AddressInfo, type Socket } from 'node:net';
 import { eventually, startCluster, type ClusterOptions } from '@switchmaster/testing';
 import { expect, onTestFinished, test } from 'vitest';
-import { createResolver, type AdapterStreamOptions } from '../../src/index.ts';
+import { createResolver } from '../../src/index.ts';
+import type { AdapterStreamOptions } from '../../src/stream/options.ts';
 import { assertNoLeaks } from '../support.ts';
 import { rawClient } from './raw-client.ts';
 

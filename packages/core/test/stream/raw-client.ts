@@ -1,10 +1,7 @@
 import { onTestFinished } from 'vitest';
-import {
-  createFailoverStream,
-  type AdapterStreamOptions,
-  type FailoverStream,
-  type Resolver,
-} from '../../src/index.ts';
+import type { FailoverStream, Resolver } from '../../src/index.ts';
+import { createAdapterStream } from '../../src/stream/failover-stream.ts';
+import type { AdapterStreamOptions } from '../../src/stream/options.ts';
 import { MessageCounter } from '../../src/wire/resp/message-counter.ts';
 
 interface RawClient {
@@ -16,7 +13,7 @@ interface RawClient {
 
 /** A client that resolves each command to its raw reply, with `|` for CRLF. */
 export function rawClient(source: Resolver, options: AdapterStreamOptions = {}): RawClient {
-  const stream = createFailoverStream(source, options);
+  const stream = createAdapterStream(source, options);
   const counter = new MessageCounter();
   const waiting: ((reply: string) => void)[] = [];
   const pushes: string[] = [];

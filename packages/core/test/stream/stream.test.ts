@@ -3,13 +3,8 @@ import { once } from 'node:events';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { restoreError } from '../../src/adapter/index.ts';
-import {
-  confirmWrite,
-  createResolver,
-  isSwitchmasterError,
-  type AdapterStreamOptions,
-  type Resolver,
-} from '../../src/index.ts';
+import { confirmWrite, createResolver, isSwitchmasterError, type Resolver } from '../../src/index.ts';
+import type { AdapterStreamOptions } from '../../src/stream/options.ts';
 import { assertNoLeaks, deadAddress } from '../support.ts';
 import { rawClient } from './raw-client.ts';
 

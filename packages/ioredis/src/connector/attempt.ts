@@ -1,12 +1,7 @@
 import { setImmediate } from 'node:timers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  createFailoverStream,
-  isSwitchmasterError,
-  type AdapterStreamOptions,
-  type FailoverStream,
-  type Resolver,
-} from '@switchmaster/core';
+import { isSwitchmasterError, type FailoverStream, type Resolver } from '@switchmaster/core';
+import { createAdapterStream, type AdapterStreamOptions } from '@switchmaster/core/internal';
 import { plainResolverError } from '../unapplied-options.ts';
 
 /**
@@ -44,7 +39,7 @@ export class Attempt {
   async open(delayMs: number, options: AdapterStreamOptions, requiresTls: boolean): Promise<FailoverStream> {
     if (delayMs > 0) await this.#wait(delayMs);
     if (this.end) throw new Error('Connection is closed.');
-    const stream = (this.#stream = createFailoverStream(this.resolver, options));
+    const stream = (this.#stream = createAdapterStream(this.resolver, options));
     await connected(stream);
     // Only a custom resolver gets here without TLS. Any other is checked when the client is created.
     if (requiresTls && !stream.encrypted) {

@@ -1,5 +1,9 @@
-import { withRemainingTimeout } from '@switchmaster/core/adapter';
-import { BlockingOrder, commandInfo, type BlockingTimer } from '@switchmaster/core/internal';
+import {
+  BlockingOrder,
+  commandInfo,
+  withRemainingTimeout,
+  type BlockingTimer,
+} from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
 import { logDecision } from './log-decision.ts';
 import { enforceTimeout } from './timeouts.ts';

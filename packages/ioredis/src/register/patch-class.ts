@@ -1,5 +1,5 @@
 import { formatAddress, type ResolverOptions } from '@switchmaster/core';
-import { renameOptionsInError, type ResolverLease } from '@switchmaster/core/adapter';
+import type { ResolverLease } from '@switchmaster/core/adapter';
 import {
   checkMisplacedOptions,
   debug,
@@ -7,6 +7,7 @@ import {
   hookOptionNames,
   needsHook,
   pickHookOptions,
+  renameOptionsInError,
   warnIgnoredOnce,
 } from '@switchmaster/core/internal';
 import { hookConstructor } from '../constructor-hook.ts';

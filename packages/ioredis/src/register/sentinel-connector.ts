@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { renameOptionsInError } from '@switchmaster/core/adapter';
+import { renameOptionsInError } from '@switchmaster/core/internal';
 import { FailoverConnector } from '../connector/connector.ts';
 import { onClientCreated } from '../constructor-hook.ts';
 import type { Emit } from '../move-events.ts';

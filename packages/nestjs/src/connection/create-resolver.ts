@@ -1,6 +1,6 @@
 import { createResolver, SwitchmasterError, type Resolver } from '@switchmaster/core';
-import { clientCredentials, withClientDefaults } from '@switchmaster/core/adapter';
-import { resolverNamesIn } from '@switchmaster/core/internal';
+import { clientCredentials } from '@switchmaster/core/adapter';
+import { resolverNamesIn, withClientDefaults } from '@switchmaster/core/internal';
 import type { MisplacedNames } from '../client-driver.ts';
 import { resolverOptionsPlace, type ParsedOptions } from '../options.ts';
 

@@ -1,5 +1,5 @@
 import type { ServerOptions } from '@switchmaster/core';
-import { providerCredentials } from '@switchmaster/core/adapter';
+import { providerCredentials } from '@switchmaster/core/internal';
 import type { FollowingOptions } from '@switchmaster/node-redis';
 import type { RedisClientOptions } from 'redis';
 

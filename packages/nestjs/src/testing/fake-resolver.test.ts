@@ -1,4 +1,5 @@
-import { isResolver, type Follower } from '@switchmaster/core';
+import type { Follower } from '@switchmaster/core';
+import { isResolver } from '@switchmaster/core/internal';
 import { describe, expect, test } from 'vitest';
 import { FakeResolver } from './fake-resolver.ts';
 

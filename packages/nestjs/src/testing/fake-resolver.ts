@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import {
-  sameAddress,
   SwitchmasterError,
   type ConnectOptions,
   type Follower,
@@ -15,7 +14,7 @@ import {
   type ResolverEvents,
   type TopologySnapshot,
 } from '@switchmaster/core';
-import { addressBrand, defaultInternals, resolverBrand } from '@switchmaster/core/internal';
+import { addressBrand, defaultInternals, resolverBrand, sameAddress } from '@switchmaster/core/internal';
 import { needsRealRedis } from './guard-mock.ts';
 
 /** A reserved name that never resolves, for clients that connect to the master's address by themselves. */

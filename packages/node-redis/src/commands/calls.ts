@@ -1,5 +1,4 @@
-import { withRemainingTimeout } from '@switchmaster/core/adapter';
-import { commandInfo, isServerControl } from '@switchmaster/core/internal';
+import { commandInfo, isServerControl, withRemainingTimeout } from '@switchmaster/core/internal';
 import type { Batch } from '../internals.ts';
 
 /*

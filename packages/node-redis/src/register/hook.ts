@@ -1,6 +1,5 @@
 import { formatAddress } from '@switchmaster/core';
-import { renameOptionsInError } from '@switchmaster/core/adapter';
-import { debug, needsHook, parseLocation } from '@switchmaster/core/internal';
+import { debug, needsHook, parseLocation, renameOptionsInError } from '@switchmaster/core/internal';
 import type { SentinelClass } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { checkIgnoredOptions } from '../sentinel/misplaced-options.ts';

@@ -1,6 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import { isSwitchmasterError, type NodeAddress } from '@switchmaster/core';
-import { renameOptionsInError, ResolverLease } from '@switchmaster/core/adapter';
+import { ResolverLease } from '@switchmaster/core/adapter';
+import { renameOptionsInError } from '@switchmaster/core/internal';
 import type { Command, LeaseBackend } from '../internals.ts';
 import { clientClosedError, respOf, type Library } from '../library.ts';
 import { Connections, type NodeType } from './connections.ts';

@@ -1,5 +1,6 @@
-import { isSwitchmasterError, sameAddress, type NodeAddress, type Resolver } from '@switchmaster/core';
+import { isSwitchmasterError, type NodeAddress, type Resolver } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
+import { sameAddress } from '@switchmaster/core/internal';
 import { createClientIn } from '../create-client.ts';
 import { clientClosedError, type Client, type Library } from '../library.ts';
 import { LeasePool } from './lease-pool.ts';

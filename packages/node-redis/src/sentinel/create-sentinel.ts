@@ -1,5 +1,5 @@
 import type { NodeAddress } from '@switchmaster/core';
-import { renameOptionsInError } from '@switchmaster/core/adapter';
+import { renameOptionsInError } from '@switchmaster/core/internal';
 import { isExecuteReplaced, newSentinelLike } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { assertSentinelInternals } from '../private-members.ts';

@@ -1,4 +1,5 @@
-import { addressKey, sameAddress, type NodeAddress, type Replica } from '@switchmaster/core';
+import type { NodeAddress, Replica } from '@switchmaster/core';
+import { addressKey, sameAddress } from '@switchmaster/core/internal';
 import type { NodeConnection } from './node-connection.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { SwitchmasterError, type FailoverStream } from '@switchmaster/core';
-import { pushChunk } from '@switchmaster/core/adapter';
+import { pushChunk } from '@switchmaster/core/internal';
 import { HandshakeGate } from './handshake-gate.ts';
 
 /** Receives the state changes of a bridged socket on behalf of its client. */

@@ -3,8 +3,9 @@ import { Socket } from 'node:net';
 import type { Duplex, DuplexOptions } from 'node:stream';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
-import { createFailoverStream, type AdapterStreamOptions, type Credentials } from '@switchmaster/core';
+import type { Credentials } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
+import { createAdapterStream, type AdapterStreamOptions } from '@switchmaster/core/internal';
 import { markInFlight } from '../commands/resender.ts';
 import { credentialsOf, type ClientIdentity } from '../credentials.ts';
 import { canPause } from '../internals.ts';
@@ -173,7 +174,7 @@ export class SocketManager {
     if (this.#isDestroyed || !this.#abortOlderAttempts()) return this.#abandon(socket);
     if (this.#brokenSockets > 0) return this.#failOnce(socket);
     const { library, lease, identity } = this.#context;
-    const stream = createFailoverStream(lease.acquire(socket), {
+    const stream = createAdapterStream(lease.acquire(socket), {
       ...this.#config.stream,
       previous,
       ...streamTimeouts(this.#config),

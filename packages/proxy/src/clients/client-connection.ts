@@ -1,11 +1,6 @@
 import type { Socket } from 'node:net';
-import {
-  createFailoverStream,
-  isSwitchmasterError,
-  type FailoverStream,
-  type Resolver,
-} from '@switchmaster/core';
-import { debug } from '@switchmaster/core/internal';
+import { isSwitchmasterError, type FailoverStream, type Resolver } from '@switchmaster/core';
+import { createAdapterStream, debug } from '@switchmaster/core/internal';
 import type { ProxySettings } from '../options.ts';
 import type { ProxyStats } from '../stats.ts';
 import type { DialQueue } from './dial-queue.ts';
@@ -41,7 +36,7 @@ export class ClientConnection {
     const { resolver, role, settings, stats, dialQueue } = context;
     this.#socket = socket;
     this.#context = context;
-    const stream = (this.#stream = createFailoverStream(resolver, {
+    const stream = (this.#stream = createAdapterStream(resolver, {
       role,
       ...(role === 'master' && { durable: settings.durable, readReplicas: settings.readReplicas }),
       database: 0,

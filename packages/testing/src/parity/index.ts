@@ -5,15 +5,7 @@ import { losesMore } from './regressions.ts';
 import { scenarios } from './scenarios.ts';
 import type { ParityHarness, OptionSet, ParityScenario } from './types.ts';
 
-export { compareOptions, type ParityResult } from './compare.ts';
-export type {
-  RunResult,
-  ParityClient,
-  ParityHarness,
-  OptionSet,
-  SentinelDeployment,
-  ParityScenario,
-} from './types.ts';
+export type { ParityClient, ParityHarness, OptionSet, SentinelDeployment, ParityScenario } from './types.ts';
 
 /**
  * Registers tests that run each option set on the plain client and on yours, through a late start, a planned failover,

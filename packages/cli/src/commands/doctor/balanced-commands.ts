@@ -1,4 +1,5 @@
-import { formatAddress, sameAddress } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import type { Diagnosis } from '../../diagnosis/run-rules.ts';
 import type { Snapshot } from '../../snapshot/snapshot.ts';
 

@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type NodeAddress, parseAddress, SwitchmasterError } from '@switchmaster/core';
+import { SwitchmasterError, type NodeAddress } from '@switchmaster/core';
+import { parseAddress } from '@switchmaster/core/internal';
 import {
   addConnectionOptions,
   type ConnectionOptions,

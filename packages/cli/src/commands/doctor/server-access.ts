@@ -1,5 +1,6 @@
-import { addressKey, type Credentials, type NodeAddress, type ServerKind } from '@switchmaster/core';
-import { parseDeploymentUrl } from '@switchmaster/core/internal';
+import type { Credentials, NodeAddress } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
+import { parseDeploymentUrl, type ServerKind } from '@switchmaster/core/internal/cli';
 import type { ConnectionOptions } from '../../options/connection.ts';
 import { tlsFilesOf, type TlsFiles } from '../../options/tls-files.ts';
 import { nodesRequireAuth } from '../../diagnosis/monitoring.ts';

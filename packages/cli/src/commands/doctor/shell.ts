@@ -1,4 +1,5 @@
-import { formatAddress, type NodeAddress, type ServerKind } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import type { ServerKind } from '@switchmaster/core/internal/cli';
 import type { ConnectionOptions } from '../../options/connection.ts';
 import type { Context } from '../../terminal/context.ts';
 import { quote } from '../../terminal/quote.ts';

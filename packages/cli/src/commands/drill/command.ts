@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { createServers, type LossEvent } from '@switchmaster/core';
+import type { LossEvent } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { confirm, requireConsent } from '../../terminal/confirm.ts';
@@ -20,6 +21,7 @@ import { DrillKeys, ttlSeconds } from './keys.ts';
 import { describePlan, render, drillReport, hasFailed, type DrillReport } from './report.ts';
 import { openTarget, type DrillTarget } from './target.ts';
 import { warningAfterDrill, warningsBeforeFailover } from './warnings.ts';
+import { isIntegerBetween, numberFlag } from '../../options/number-flag.ts';
 
 interface Options {
   readonly fault: FaultName;
@@ -162,11 +164,7 @@ function parseJsonObject(text: string): Readonly<Record<string, unknown>> {
 }
 
 function integerBetween(lowest: number, highest: number): (text: string) => number {
-  return (text) => {
-    const number = Number(text);
-    if (Number.isInteger(number) && number >= lowest && number <= highest) return number;
-    throw new InvalidArgumentError(`Expected a whole number from ${lowest} to ${highest}.`);
-  };
+  return numberFlag(`a whole number from ${lowest} to ${highest}`, isIntegerBetween(lowest, highest));
 }
 
 function parsePrefix(text: string): string {

@@ -1,4 +1,6 @@
-import { formatAddress, type NodeAddress, ReplyError, sameAddress, type Servers } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
+import { ReplyError, type Servers } from '@switchmaster/core/internal/cli';
 import { query } from '../../servers/member.ts';
 import { list } from '../../terminal/format.ts';
 import { toRow, toStrings } from '../../servers/replies.ts';

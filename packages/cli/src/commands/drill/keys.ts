@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ServerConnection } from '@switchmaster/core';
+import type { ServerConnection } from '@switchmaster/core/internal/cli';
 import type { DrillTarget } from './target.ts';
 
 /** The TTL of the test keys, in case they cannot be deleted. */

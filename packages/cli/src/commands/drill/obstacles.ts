@@ -1,11 +1,12 @@
 import { isIP } from 'node:net';
-import { addressKey, formatAddress, type NodeAddress } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
 import {
   maxPingAgeMs,
   parseMasterView,
   parseReplicaView,
   replicaExclusion,
-} from '@switchmaster/core/internal';
+} from '@switchmaster/core/internal/cli';
 import { list } from '../../terminal/format.ts';
 import { listedTwice } from '../../snapshot/listed-twice.ts';
 import { unlistedReplicaHint } from '../../diagnosis/sentinel-reset.ts';

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatAddress, ReplyError } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import { query } from '../../servers/member.ts';
 import { parseInfo, toRow, toRows } from '../../servers/replies.ts';
 import type { Sentinel } from '../../servers/sentinels/discovery.ts';

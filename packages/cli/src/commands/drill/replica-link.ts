@@ -1,5 +1,7 @@
 import { lookup } from 'node:dns/promises';
-import { formatAddress, type NodeAddress, ReplyError, sameAddress } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import { query } from '../../servers/member.ts';
 import { isRowOf } from '../../snapshot/snapshot.ts';
 import { isReplicating, parseReplicaRows } from '../../servers/replica-rows.ts';

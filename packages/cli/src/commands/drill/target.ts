@@ -1,11 +1,6 @@
-import {
-  createResolver,
-  formatAddress,
-  type NodeAddress,
-  type Resolver,
-  sameAddress,
-  type Servers,
-} from '@switchmaster/core';
+import { createResolver, formatAddress, type NodeAddress, type Resolver } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
+import type { Servers } from '@switchmaster/core/internal/cli';
 import type { ConnectionOptions } from '../../options/connection.ts';
 import { UsageError } from '../../terminal/errors.ts';
 import { currentDownAfter } from '../../temporary-settings/down-after.ts';

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   createResolver,
-  createServers,
   formatAddress,
-  type GuardOptions,
   isSwitchmasterError,
+  type GuardOptions,
   type Resolver,
 } from '@switchmaster/core';
-import { startHealthServer, type HealthServer } from '@switchmaster/proxy';
+import { createServers } from '@switchmaster/core/internal/cli';
+import { startHealthServer, type HealthServer } from '@switchmaster/proxy/internal';
 import type { Command } from 'commander';
 import {
   addConnectionOptions,

@@ -1,5 +1,5 @@
 import { formatAddress, type Resolver } from '@switchmaster/core';
-import { minDownAfterMs } from '@switchmaster/core/internal';
+import { minDownAfterMs } from '@switchmaster/core/internal/cli';
 import { duration } from '../../terminal/format.ts';
 import type { Output } from '../../terminal/output.ts';
 import { formatLoss } from '../../terminal/event-format.ts';

@@ -1,4 +1,5 @@
-import type { Resolver, Servers } from '@switchmaster/core';
+import type { Resolver } from '@switchmaster/core';
+import type { Servers } from '@switchmaster/core/internal/cli';
 import { withoutPeriod } from '../../terminal/format.ts';
 import { endPause } from '../../temporary-settings/pause/apply.ts';
 import { PauseTimer, type PauseStatus } from '../../temporary-settings/pause/timer.ts';

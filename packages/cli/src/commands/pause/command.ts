@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createServers, type Servers } from '@switchmaster/core';
+import { createServers, type Servers } from '@switchmaster/core/internal/cli';
 import { type Command, InvalidArgumentError } from 'commander';
 import { confirm, requireConsent } from '../../terminal/confirm.ts';
 import {

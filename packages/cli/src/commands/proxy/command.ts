@@ -1,12 +1,7 @@
 import { once } from 'node:events';
-import {
-  createResolver,
-  createServers,
-  isSwitchmasterError,
-  type Resolver,
-  type ResolverOptions,
-} from '@switchmaster/core';
-import { createProxy, type CreatedProxy, type ProxyOptions } from '@switchmaster/proxy';
+import { createResolver, isSwitchmasterError, type Resolver, type ResolverOptions } from '@switchmaster/core';
+import { createServers } from '@switchmaster/core/internal/cli';
+import { createProxy, type Proxy, type ProxyOptions } from '@switchmaster/proxy';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { addConnectionOptions, readConnectionOptions } from '../../options/connection.ts';
 import type { Context } from '../../terminal/context.ts';
@@ -14,6 +9,9 @@ import { UsageError } from '../../terminal/errors.ts';
 import { createOutput } from '../../terminal/output.ts';
 import { readCertificate, watchCertificate, type CertificateFlags } from './certificate.ts';
 import { certificateRenewer, logPauses, logProxyEvents } from './log.ts';
+import { isIntegerBetween, numberFlag } from '../../options/number-flag.ts';
+
+const parseCount = numberFlag('a whole number greater than 0', isIntegerBetween(1, Infinity));
 
 interface Options extends CertificateFlags {
   readonly listen: string;
@@ -128,7 +126,7 @@ function durableOptions({ durable, durableTimeoutMs }: Options): ProxyOptions['d
 }
 
 /** Starts the proxy. In its errors, option names are replaced with the matching command-line flags. */
-async function start(resolver: Resolver, options: ProxyOptions): Promise<CreatedProxy> {
+async function start(resolver: Resolver, options: ProxyOptions): Promise<Proxy> {
   try {
     return await createProxy(resolver, options);
   } catch (cause) {
@@ -143,12 +141,6 @@ function parseReplicaCount(text: string): number | 'all' {
   if (text === 'all') return text;
   if (/^[1-9]\d*$/.test(text)) return Number(text);
   throw new InvalidArgumentError('Expected a whole number greater than 0, or "all".');
-}
-
-function parseCount(text: string): number {
-  const count = Number(text);
-  if (/^\d+$/.test(text) && count > 0) return count;
-  throw new InvalidArgumentError('Expected a whole number greater than 0.');
 }
 
 function parseMode(text: string): number {

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BoundAddress, CreatedProxy, Proxy } from '@switchmaster/proxy';
+import type { BoundAddress, Proxy } from '@switchmaster/proxy';
 import {
   formatAddress,
   isSwitchmasterError,
   type LossEvent,
   type Resolver,
-  type Servers,
   type SwitchmasterError,
 } from '@switchmaster/core';
+import type { Servers } from '@switchmaster/core/internal/cli';
 import type { Output } from '../../terminal/output.ts';
 import { findPause, formatPause } from '../../temporary-settings/pause/state.ts';
 import { pausePollMs, querySentinels } from '../../temporary-settings/pause/timer.ts';
@@ -80,7 +80,7 @@ export async function logPauses(
 }
 
 /** Passes a renewed certificate to the proxy, and logs the result. */
-export function certificateRenewer(proxy: CreatedProxy, output: Output): CertificateListener {
+export function certificateRenewer(proxy: Proxy, output: Output): CertificateListener {
   return {
     onChange(tls) {
       proxy.setSecureContext(tls);

@@ -1,4 +1,5 @@
-import { formatAddress, type NodeAddress, ReplyError, type Servers } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { ReplyError, type Servers } from '@switchmaster/core/internal/cli';
 import { endPause } from '../../temporary-settings/pause/apply.ts';
 import { setDownAfter } from '../../temporary-settings/down-after.ts';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';

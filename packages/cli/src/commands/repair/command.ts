@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addressKey, formatAddress, isSwitchmasterError, ReplyError, type Servers } from '@switchmaster/core';
+import { formatAddress, isSwitchmasterError } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
+import { ReplyError, type Servers } from '@switchmaster/core/internal/cli';
 import type { Command } from 'commander';
 import { confirm, requireConsent } from '../../terminal/confirm.ts';
 import {

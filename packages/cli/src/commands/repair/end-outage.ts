@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatAddress, type NodeAddress, sameAddress, type Servers } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
+import type { Servers } from '@switchmaster/core/internal/cli';
 import type { ConnectionOptions } from '../../servers/connection-options.ts';
 import { openDeployment } from '../../servers/deployment.ts';
 import type { KnownBalancers } from '../../servers/sentinels/balancers.ts';

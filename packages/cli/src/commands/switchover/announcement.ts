@@ -1,4 +1,4 @@
-import { sameAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import { toAddress, toStrings } from '../../servers/replies.ts';
 import type { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import type { SwitchoverContext } from './context.ts';

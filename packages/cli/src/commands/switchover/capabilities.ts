@@ -1,4 +1,5 @@
-import { addressKey, type NodeAddress } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
 import { type SentinelSnapshot, type Snapshot, monitoringSentinels } from '../../snapshot/snapshot.ts';
 import { currentDownAfter } from '../../temporary-settings/down-after.ts';
 import { toNumber } from '../../servers/replies.ts';

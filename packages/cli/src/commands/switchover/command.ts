@@ -1,4 +1,5 @@
-import { type NodeAddress, parseAddress } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { parseAddress } from '@switchmaster/core/internal';
 import { type Command, InvalidArgumentError } from 'commander';
 import { isIntegerBetween, numberFlag } from '../../options/number-flag.ts';
 import { confirm, requireConsent } from '../../terminal/confirm.ts';

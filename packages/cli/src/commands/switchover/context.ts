@@ -1,4 +1,5 @@
-import type { NodeAddress, Servers } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import type { Servers } from '@switchmaster/core/internal/cli';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import type { DownAfterOverride, Plan, PriorityOverride } from './plan.ts';
 

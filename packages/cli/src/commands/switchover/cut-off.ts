@@ -1,4 +1,4 @@
-import { ReplyError } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import type { SwitchoverContext } from './context.ts';
 import { leadsFailover } from './leader.ts';
 import { demotionDeadline } from './pause.ts';

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { decodePause, maxPingAgeMs } from '@switchmaster/core/internal';
+import { decodePause, maxPingAgeMs } from '@switchmaster/core/internal/cli';
 import { hasFlag } from '../../snapshot/snapshot.ts';
 import {
   configuredDownAfter,

@@ -1,4 +1,4 @@
-import { sameAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import { canRead, versionOf } from '../../diagnosis/rules/mixed-versions.ts';
 import { describeRunningSync, unsynchronizedReplicas } from '../../servers/replica-rows.ts';
 import { parseInfo } from '../../servers/replies.ts';

@@ -1,4 +1,4 @@
-import { ReplyError } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import { hasFlag } from '../../snapshot/snapshot.ts';
 import type { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import { toRow } from '../../servers/replies.ts';

@@ -1,4 +1,4 @@
-import { ReplyError } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import { toConnectionFailure } from '../../snapshot/connection-failure.ts';
 import { isUnresponsive } from '../../snapshot/snapshot.ts';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';

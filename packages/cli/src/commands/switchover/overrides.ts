@@ -1,4 +1,5 @@
-import { formatAddress, isSwitchmasterError, ReplyError } from '@switchmaster/core';
+import { formatAddress, isSwitchmasterError } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import { withoutPeriod } from '../../terminal/format.ts';
 import { isRowOf } from '../../snapshot/snapshot.ts';
 import {

@@ -1,4 +1,4 @@
-import { ReplyError } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import { isSameAddress } from './capabilities.ts';
 import { acquireLock } from '../../servers/switchover-lock.ts';
 import { suspendPings } from './pings.ts';

@@ -1,4 +1,5 @@
-import { type NodeAddress, ReplyError, type Servers } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { ReplyError, type Servers } from '@switchmaster/core/internal/cli';
 import { sentinelUsers } from '../../snapshot/client-list.ts';
 import { clientRows, toStrings } from '../../servers/replies.ts';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';

@@ -1,4 +1,4 @@
-import { ReplyError } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import { toNumber, toRow } from '../../servers/replies.ts';
 import type { SwitchoverContext } from './context.ts';
 import { pingPeriodOffset, pingPeriodSetting } from '../../temporary-settings/encoding.ts';

@@ -5,7 +5,7 @@ import {
   parseReplicaView,
   replicaExclusion,
   type ReplicaRank,
-} from '@switchmaster/core/internal';
+} from '@switchmaster/core/internal/cli';
 import { canRead, versionOf } from '../../diagnosis/rules/mixed-versions.ts';
 import {
   isQueryable,

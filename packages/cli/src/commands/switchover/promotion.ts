@@ -1,4 +1,6 @@
-import { formatAddress, type NodeAddress, ReplyError, sameAddress } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import { escapeGlob } from '../../terminal/quote.ts';
 import type { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import { catchUp, failoverMs, extendPause, takeoverDeadline, unblockLeader } from './pause.ts';

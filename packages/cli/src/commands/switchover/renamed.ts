@@ -1,4 +1,4 @@
-import { ReplyError, type Servers } from '@switchmaster/core';
+import { ReplyError, type Servers } from '@switchmaster/core/internal/cli';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import type { Plan } from './plan.ts';
 

@@ -1,4 +1,5 @@
-import { formatAddress, parseAddress } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { parseAddress } from '@switchmaster/core/internal';
 import { type ExitCode, exitCodes } from '../../terminal/exit-code.ts';
 import type { Output } from '../../terminal/output.ts';
 import { quote } from '../../terminal/quote.ts';

@@ -1,4 +1,4 @@
-import { ReplyError } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import { quote } from '../../terminal/quote.ts';
 import type { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import { parseInfo } from '../../servers/replies.ts';

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ReplyError } from '@switchmaster/core';
+import { ReplyError } from '@switchmaster/core/internal/cli';
 import { hasFlag, isRowOf } from '../../snapshot/snapshot.ts';
 import type { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import { parseInfo, toRows } from '../../servers/replies.ts';

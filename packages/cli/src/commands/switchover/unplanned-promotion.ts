@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type NodeAddress, sameAddress } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import { hasFlag } from '../../snapshot/snapshot.ts';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import { parseInfo, toAddress, toRows, toStrings } from '../../servers/replies.ts';

@@ -1,4 +1,4 @@
-import { sameAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import type { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import { assertNotReplaced } from './announcement.ts';
 import { releaseQueuedReplicas, whileDetectingDownReplicas } from './down-replicas.ts';

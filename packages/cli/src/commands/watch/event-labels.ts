@@ -1,4 +1,4 @@
-import { addressKey } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
 import type { WatchEvent } from '../../terminal/event.ts';
 
 type SentinelEvent = Extract<WatchEvent, { type: 'event' }>;

@@ -1,14 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  addressKey,
-  createResolver,
-  createServers,
-  sameAddress,
-  type NodeAddress,
-  type Resolver,
-  type Servers,
-} from '@switchmaster/core';
+import { createResolver, type NodeAddress, type Resolver } from '@switchmaster/core';
+import { addressKey, sameAddress } from '@switchmaster/core/internal';
+import { createServers, type Servers } from '@switchmaster/core/internal/cli';
 import type { ConnectionOptions } from '../../options/connection.ts';
 import { toAddress, toStrings } from '../../servers/replies.ts';
 import { Subscriptions } from './subscriptions.ts';

@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addressKey, type NodeAddress, sameAddress, type Servers } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { addressKey, sameAddress } from '@switchmaster/core/internal';
+import type { Servers } from '@switchmaster/core/internal/cli';
 import { queryReport, type SentinelReport } from '../../servers/sentinels/report.ts';
 import type { SentinelSnapshot } from '../../snapshot/snapshot.ts';
 import { clockMs, type WatchEvent } from '../../terminal/event.ts';

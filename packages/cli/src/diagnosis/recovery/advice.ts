@@ -1,4 +1,5 @@
-import { formatAddress, sameAddress } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import type { Advice } from '../advice.ts';
 import { count, list, plural } from '../../terminal/format.ts';
 import { isFailingOver, masterState } from '../../snapshot/master-state.ts';

@@ -1,10 +1,10 @@
-import { sameAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import {
   parseMasterView,
   selectReplica,
   type SentinelMasterView,
   type SentinelReplicaView,
-} from '@switchmaster/core/internal';
+} from '@switchmaster/core/internal/cli';
 import { configuredDownAfter } from '../../temporary-settings/down-after.ts';
 import { deprioritize } from '../../temporary-settings/encoding.ts';
 import { type Command, delayed, persist, runAt } from '../advice.ts';

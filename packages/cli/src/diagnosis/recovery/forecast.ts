@@ -1,11 +1,11 @@
 import {
   parseMasterView,
   parseReplicaView,
-  type ReplicaExclusion,
   replicaExclusion,
   selectReplica,
+  type ReplicaExclusion,
   type SentinelReplicaView,
-} from '@switchmaster/core/internal';
+} from '@switchmaster/core/internal/cli';
 import { toNumber } from '../../servers/replies.ts';
 import { knownSentinelCount } from '../monitoring.ts';
 import { offsetOf } from '../../snapshot/replication-history.ts';

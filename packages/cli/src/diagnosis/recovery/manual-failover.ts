@@ -1,4 +1,4 @@
-import { sameAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import { type Advice, replicate, runAt } from '../advice.ts';
 import { monitorMaster } from '../monitoring.ts';
 import { sharesReplicationId } from '../../snapshot/replication-history.ts';

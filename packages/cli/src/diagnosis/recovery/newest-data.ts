@@ -1,4 +1,4 @@
-import { sameAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import { toNumber } from '../../servers/replies.ts';
 import { keyCount, offsetOf, sharesReplicationId, wasReplica } from '../../snapshot/replication-history.ts';
 import {

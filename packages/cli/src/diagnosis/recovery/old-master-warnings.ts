@@ -1,4 +1,5 @@
-import { addressKey, formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { addressKey, sameAddress } from '@switchmaster/core/internal';
 import { list } from '../../terminal/format.ts';
 import { isProcessDown } from '../../snapshot/master-state.ts';
 import { isLoading, isQueryable, type NodeSnapshot, type Snapshot } from '../../snapshot/snapshot.ts';

@@ -1,5 +1,5 @@
 import { formatAddress } from '@switchmaster/core';
-import { mayReplaceMaster } from '@switchmaster/core/internal';
+import { mayReplaceMaster } from '@switchmaster/core/internal/cli';
 import { type Advice, formatSteps, runAt } from '../advice.ts';
 import { count, duration, list } from '../../terminal/format.ts';
 import { isFailingOver } from '../../snapshot/master-state.ts';

@@ -1,4 +1,5 @@
-import { type NodeAddress, sameAddress } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import { masterState } from '../../snapshot/master-state.ts';
 import {
   configEpochOf,

@@ -1,4 +1,4 @@
-import { decodeRaisedDownAfter } from '@switchmaster/core/internal';
+import { decodeRaisedDownAfter } from '@switchmaster/core/internal/cli';
 import { pauseOf } from '../../temporary-settings/pause/state.ts';
 import { toNumber } from '../../servers/replies.ts';
 import { type Advice, runAt } from '../advice.ts';

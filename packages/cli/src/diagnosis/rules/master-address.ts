@@ -1,4 +1,5 @@
-import { formatAddress, sameAddress } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import { monitorMaster } from '../monitoring.ts';
 import { stuckLeaderFirst } from '../recovery/stuck-leader.ts';
 import type { Rule } from '../rule.ts';

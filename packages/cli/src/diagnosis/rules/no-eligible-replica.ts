@@ -4,7 +4,7 @@ import {
   parseReplicaView,
   replicaExclusion,
   type ReplicaExclusion,
-} from '@switchmaster/core/internal';
+} from '@switchmaster/core/internal/cli';
 import { toAddress, toNumber } from '../../servers/replies.ts';
 import { groupBy, list, plural } from '../../terminal/format.ts';
 import { masterState } from '../../snapshot/master-state.ts';

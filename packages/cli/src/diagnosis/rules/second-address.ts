@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
-import { formatAddress, sameAddress } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import type { Row } from '../../servers/replies.ts';
 import { persist } from '../advice.ts';
 import { groupBy, list } from '../../terminal/format.ts';

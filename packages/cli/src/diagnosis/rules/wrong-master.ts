@@ -1,4 +1,5 @@
-import { formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { sameAddress } from '@switchmaster/core/internal';
 import { replicate } from '../advice.ts';
 import { masterIsHealthy, sentinelsAgree } from '../preconditions.ts';
 import { deletionQuestion, hasUnrelatedData } from '../../snapshot/replication-history.ts';

@@ -1,4 +1,6 @@
-import { addressKey, type NodeAddress, sameAddress, type ServerKind } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { addressKey, sameAddress } from '@switchmaster/core/internal';
+import type { ServerKind } from '@switchmaster/core/internal/cli';
 import type { Member } from '../member.ts';
 import { emptyReport, type Peer, queryReport, type SentinelReport } from './report.ts';
 

@@ -1,5 +1,5 @@
 import dns from 'node:dns';
-import { addressKey, sameAddress } from '@switchmaster/core';
+import { addressKey, sameAddress } from '@switchmaster/core/internal';
 import type { ConnectionOptions } from '../connection-options.ts';
 import { peersOf, type Sentinel } from './discovery.ts';
 

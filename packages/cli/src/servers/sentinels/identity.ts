@@ -1,10 +1,6 @@
-import {
-  addressKey,
-  formatAddress,
-  type NodeAddress,
-  type ServerConnection,
-  type Servers,
-} from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
+import type { ServerConnection, Servers } from '@switchmaster/core/internal/cli';
 import { announcedAddress, peersOf, type Sentinel, usesAlias } from './discovery.ts';
 import { queryId } from './report.ts';
 

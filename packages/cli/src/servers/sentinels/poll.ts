@@ -1,4 +1,5 @@
-import type { NodeAddress, Servers } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import type { Servers } from '@switchmaster/core/internal/cli';
 import { openMember } from '../member.ts';
 import { discoverSentinels, type Opener, type Sentinel } from './discovery.ts';
 import { checkingIdentity } from './identity.ts';

@@ -1,4 +1,5 @@
-import { type NodeAddress, type Reply, ReplyError, type ServerConnection } from '@switchmaster/core';
+import type { NodeAddress } from '@switchmaster/core';
+import { ReplyError, type Reply, type ServerConnection } from '@switchmaster/core/internal/cli';
 import { query } from '../member.ts';
 import { parseInfo, toAddress, toRow, toRows, toStrings } from '../replies.ts';
 

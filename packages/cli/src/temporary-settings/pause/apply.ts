@@ -1,4 +1,5 @@
-import { formatAddress, ReplyError, type Servers } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { ReplyError, type Servers } from '@switchmaster/core/internal/cli';
 import { hasFlag } from '../../snapshot/snapshot.ts';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import { type Row, toNumber, toRows } from '../../servers/replies.ts';

@@ -1,5 +1,10 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
-import { encodePause, parseMasterView, parseReplicaView, selectReplica } from '@switchmaster/core/internal';
+import {
+  encodePause,
+  parseMasterView,
+  parseReplicaView,
+  selectReplica,
+} from '@switchmaster/core/internal/cli';
 import { list } from '../../terminal/format.ts';
 import {
   hasFlag,

@@ -1,5 +1,5 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
-import { decodePause } from '@switchmaster/core/internal';
+import { decodePause } from '@switchmaster/core/internal/cli';
 import { duration } from '../../terminal/format.ts';
 import { monitoringSentinels, type SentinelSnapshot, type Snapshot } from '../../snapshot/snapshot.ts';
 import { temporaryDownAfterMs } from '../encoding.ts';

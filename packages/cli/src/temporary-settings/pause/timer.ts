@@ -1,11 +1,6 @@
-import {
-  addressKey,
-  type NodeAddress,
-  type SentinelStatus,
-  type ServerConnection,
-  type Servers,
-} from '@switchmaster/core';
-import { decodePause } from '@switchmaster/core/internal';
+import type { NodeAddress, SentinelStatus } from '@switchmaster/core';
+import { addressKey } from '@switchmaster/core/internal';
+import { decodePause, type ServerConnection, type Servers } from '@switchmaster/core/internal/cli';
 import { toRow } from '../../servers/replies.ts';
 import { pollSentinels } from '../../servers/sentinels/poll.ts';
 import { type Change, findPause, type Pause, type SentinelState } from './state.ts';

@@ -1,5 +1,5 @@
 import { createFailoverStream, createResolver } from '@switchmaster/core';
-import { encodeCommand } from '@switchmaster/core/internal';
+import { encodeCommand } from '@switchmaster/core/internal/cli';
 import type { Connect } from './client.ts';
 
 /** A minimal client on the failover stream. It takes no options, and supports only replies of a single line. */

@@ -1,5 +1,5 @@
-import { createServers, type NodeAddress } from '@switchmaster/core';
-import { parseDeploymentUrl } from '@switchmaster/core/internal';
+import type { NodeAddress } from '@switchmaster/core';
+import { createServers, parseDeploymentUrl } from '@switchmaster/core/internal/cli';
 import type { ConnectionOptions } from '../../../options/connection.ts';
 import { UsageError } from '../../../terminal/errors.ts';
 
