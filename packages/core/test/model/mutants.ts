@@ -482,8 +482,8 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'a silent candidate gets only 2 s',
     breaks: 'no write is lost',
-    kind: 'interrupted',
-    fixed: { ...hungCandidate, faultMs: 3000, startMs: -400 },
+    kind: 'late',
+    fixed: { target: 'candidate', fault: 'freeze', phase: '+selected-slave', limitMs: 6000 },
     subject: ignoringSilence,
   },
   {
