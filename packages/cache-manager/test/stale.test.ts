@@ -186,7 +186,8 @@ describe('disconnect() in an outage', () => {
 
   it('rejects after 15 s, and keeps the delete for the next connection', async () => {
     const { store, client } = await withFailedDelete();
-    await after(15_500, expect(store.disconnect()).rejects.toMatchObject({ code: 'CLOSED' }));
+    const disconnected = store.disconnect().catch((error: unknown) => error);
+    expect(await after(15_500, disconnected)).toMatchObject({ code: 'CLOSED' });
     client.reconnect();
     expect([await after(100, store.get('k0')), stored('k0')]).toEqual([undefined, undefined]);
   });
