@@ -140,8 +140,8 @@ async function failOver(options: ClusterOptions): Promise<void> {
     for (const label of Object.keys(clients))
       expect.soft(Number(await master.command('GET', label)), label).toBe(writers[`${label} INCR`]?.acked);
     for (const [label, messages] of Object.entries(received)) {
-      await eventually(() => expect(new Set(messages).size, label).toBe(writers[label]?.acked));
-      expect(messages, label).toHaveLength(new Set(messages).size);
+      await eventually(() => expect([label, new Set(messages).size]).toEqual([label, writers[label]?.acked]));
+      expect([label, messages.length]).toEqual([label, new Set(messages).size]);
     }
   } finally {
     await Promise.all([keyv.disconnect(), ...opened.map((client) => Promise.resolve(client.destroy()))]);
@@ -151,11 +151,13 @@ async function failOver(options: ClusterOptions): Promise<void> {
 const timeout = 180_000;
 
 test('by default, a planned failover fails no command and drops no message', { timeout }, () =>
-  retryOnStall(() => failOver({})),
+  expect(retryOnStall(() => failOver({}))).resolves.toBeUndefined(),
 );
 
 // The only replica is the old master, which the sentinels demote after about ten seconds.
 test.skipIf(isShortRun)('the same holds if the new master waits for a replica', { timeout }, () => {
   allowWarning(waitingWarning);
-  return retryOnStall(() => failOver({ replicas: 1, nodeConfig: { 'min-replicas-to-write': '1' } }));
+  return expect(
+    retryOnStall(() => failOver({ replicas: 1, nodeConfig: { 'min-replicas-to-write': '1' } })),
+  ).resolves.toBeUndefined();
 });

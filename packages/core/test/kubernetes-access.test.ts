@@ -48,18 +48,20 @@ describe.runIf(process.platform === 'linux').each([
     const cwd = await createVolume();
     const cli = async (env: NodeJS.ProcessEnv, args: readonly string[]): Promise<string> =>
       (await run('redis-cli', ['-s', 'socket', ...args], { cwd, env })).stdout;
+    const replies: string[] = [];
     for (const secret of ['replaced', password]) {
       const server = spawn('sh', [`${container}.sh`], { cwd, env: withSecret(secret), stdio: 'ignore' });
       const exited = once(server, 'exit');
       try {
         await eventually(async () => expect(await cli(withSecret(secret), ['PING'])).toContain('PONG'));
         expect(await cli({ PATH: process.env['PATH'] }, ['PING'])).toContain('NOAUTH');
-        if (secret === password) expect(await cli(withSecret(secret), query)).toContain(reply);
+        replies.push(await cli(withSecret(secret), query));
       } finally {
         server.kill('SIGKILL');
         await exited;
       }
     }
+    expect(replies.at(-1)).toContain(reply);
   });
 
   it('does not start with an empty password', async () => {

@@ -21,7 +21,8 @@ async function reads(node: ClusterNode): Promise<number> {
 
 it('a duplicate with `readReplicas: false` reads from the master', async () => {
   const parent = track(createRedis(resolverOf(cluster), { readReplicas: true }));
-  const redis = track(parent.duplicate({ readReplicas: false } as object));
+  const override: object = { readReplicas: false };
+  const redis = track(parent.duplicate(override));
   const master = await cluster.master();
   await redis.get('a');
   expect([await reads(master), await reads(replica)]).toEqual([1, 0]);

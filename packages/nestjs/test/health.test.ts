@@ -15,8 +15,8 @@ function startOn({ name, sentinels }: Cluster): ReturnType<typeof start> {
   return start([root, SwitchmasterHealthModule]);
 }
 
-async function expectHealth({ app }: Application, redis: object): Promise<void> {
-  expect(await app.get(SwitchmasterHealthIndicator).pingCheck('redis')).toMatchObject({ redis });
+async function healthOf({ app }: Application): Promise<unknown> {
+  return (await app.get(SwitchmasterHealthIndicator).pingCheck('redis'))['redis'];
 }
 
 test('a master that needs a replica is degraded once it has none, before a write has failed', async () => {
@@ -24,11 +24,11 @@ test('a master that needs a replica is degraded once it has none, before a write
   const master = await cluster.master();
   await master.command('CONFIG', 'SET', 'min-replicas-to-write', 1);
   await using started = await startOn(cluster);
-  await eventually(() => expectHealth(started, up));
+  await eventually(async () => expect(await healthOf(started)).toMatchObject(up));
   for (const replica of await cluster.replicas()) await cluster.kill(replica);
-  await eventually(() => expectHealth(started, degraded));
+  await eventually(async () => expect(await healthOf(started)).toMatchObject(degraded));
   await master.command('CONFIG', 'SET', 'min-replicas-to-write', 0);
-  await eventually(() => expectHealth(started, up));
+  await eventually(async () => expect(await healthOf(started)).toMatchObject(up));
 });
 
 test('a master with too few replicas is degraded while writes fail', async () => {
@@ -38,8 +38,8 @@ test('a master with too few replicas is degraded while writes fail', async () =>
   await master.command('CONFIG', 'SET', 'min-replicas-to-write', 2);
   await eventually(async () => {
     await expect(started.app.get<Redis>(getRedisToken()).set('key', 1)).rejects.toThrow('NOREPLICAS');
-    await expectHealth(started, degraded);
+    expect(await healthOf(started)).toMatchObject(degraded);
   });
   await master.command('CONFIG', 'SET', 'min-replicas-to-write', 1);
-  await eventually(() => expectHealth(started, up));
+  await eventually(async () => expect(await healthOf(started)).toMatchObject(up));
 });

@@ -1,4 +1,4 @@
-import type { Socket, SocketReadyState } from 'node:net';
+import type { AddressInfo, Socket, SocketReadyState } from 'node:net';
 import { Duplex } from 'node:stream';
 import { inspect } from 'node:util';
 import type { NodeAddress } from '../address.ts';
@@ -50,9 +50,11 @@ export abstract class SocketLike extends Duplex {
     return this.queuedBytes;
   }
 
-  address(): ReturnType<Socket['address']> {
+  address(): Partial<AddressInfo> {
     const { localAddress: address, localFamily: family, localPort: port } = this;
-    return address === undefined ? {} : { address, family, port };
+    return address === undefined || family === undefined || port === undefined
+      ? {}
+      : { address, family, port };
   }
 
   connect(): never {

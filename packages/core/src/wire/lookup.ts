@@ -1,7 +1,7 @@
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import type { LookupFunction } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
 import { deadline, nextTick, now } from '../clock.ts';
-import type { ParsedServerOptions } from './dial.ts';
 import { enqueueLookup } from './lookup-queue.ts';
 
 /*
@@ -81,11 +81,17 @@ export function lookupHost(
   return stopWaiting;
 }
 
+interface HostOptions {
+  readonly family?: 4 | 6 | undefined;
+  readonly lookup: LookupFunction | undefined;
+  readonly tls: ConnectionOptions | undefined;
+}
+
 /** Like {@link lookupHost}, with the `lookup` function that a connection to this server would use. */
 export function lookUpUntil(
   signal: AbortSignal,
   host: string,
-  { family, lookup, tls }: ParsedServerOptions,
+  { family, lookup, tls }: HostOptions,
 ): Promise<LookupResult> {
   const cancelled = (): LookupResult => ({ error: new Error('it is no longer used'), startedAt: now() });
   if (signal.aborted) return Promise.resolve(cancelled());
