@@ -105,7 +105,7 @@ test('the report measures every table that the pages mark', () => {
       ],
     },
   });
-  const markers = ['README.md', 'docs/benchmark.md'].flatMap(
+  const markers = ['README.md', 'docs/internals/benchmark.md'].flatMap(
     (page) =>
       readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8').match(/(?<=<!-- benchmark:)\w+/g) ??
       [],

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 const root = join(import.meta.dirname, '../src/topology');
 
-/** In the order of docs/architecture.md. */
+/** In the order of docs/internals/architecture.md. */
 const folders = [
   'replies',
   'state',

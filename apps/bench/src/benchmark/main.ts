@@ -75,7 +75,11 @@ const command = new Command('bench')
   .option('--keys <n>', 'size of the production dataset', integerParser(0), 1_000_000)
   .option('--busy', 'also count runs on an overloaded machine or with a second failover', false)
   .option('--json <file>', 'write the results to a file')
-  .option('--report', 'measure the tables of README.md and docs/benchmark.md, and update them', false)
+  .option(
+    '--report',
+    'measure the tables of README.md and docs/internals/benchmark.md, and update them',
+    false,
+  )
   .option('--render <file>', 'update the tables from a --json file, without measuring')
   .option('--list', 'list the scenarios and clients', false);
 const options = parseCommandLine(command).opts<Options>();

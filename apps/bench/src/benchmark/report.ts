@@ -21,7 +21,7 @@ import { publishedLoads } from './throughput/loads.ts';
 import { ratioTable } from './throughput/tables.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
-const files = ['README.md', 'docs/benchmark.md'];
+const files = ['README.md', 'docs/internals/benchmark.md'];
 
 /** Updates the tables in the documentation for which there are new results. */
 export function writeReport(results: Results): void {

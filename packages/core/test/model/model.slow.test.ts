@@ -62,9 +62,9 @@ describe('the model', { timeout: 240_000 }, () => {
   );
 
   test.each([
-    [['guarantees', 'rare-faults', 'how-it-works'], exceptions],
-    [['durable', 'rare-faults'], durableExceptions],
-    [['guarantees', 'rare-faults', 'durable'], Object.values(silentHostExceptions).flat()],
+    [['guarantees', 'limits', 'internals/how-it-works'], exceptions],
+    [['durable', 'limits'], durableExceptions],
+    [['guarantees', 'limits', 'durable'], Object.values(silentHostExceptions).flat()],
   ])('allows only the losses that %j name', (names, allowed) => {
     const pages = names.map((page) => new URL(`../../../../docs/${page}.md`, import.meta.url));
     const manual = pages.map((page) => readFileSync(page, 'utf8')).join('\n');
