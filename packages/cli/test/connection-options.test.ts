@@ -47,7 +47,7 @@ async function file(name: string, content: string | object): Promise<string> {
 async function read(
   flags: readonly string[],
   env: Context['env'] = {},
-  stdin?: string,
+  stdin?: string | Buffer,
 ): Promise<ConnectionOptions> {
   const command = addConnectionOptions(new Command()).exitOverride();
   command.parse(flags, { from: 'user' });
@@ -298,6 +298,8 @@ describe('file encodings', () => {
     await writeFile(config, write('{\n  "name": "m",\n  "sentinels": ["s1"]\n}\n'));
     const options = await read(['-c', config, '--node-password-file', password]);
     expect(options).toMatchObject({ name: 'm', sentinels: ['s1:26379'], node: { password: 's3crét' } });
+    const piped = await read([...minimalFlags, '--node-password-file', '-'], {}, write('s3crét\n'));
+    expect(piped.node.password).toBe('s3crét');
   });
 });
 

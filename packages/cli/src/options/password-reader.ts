@@ -1,3 +1,5 @@
+import { buffer } from 'node:stream/consumers';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import type { Context } from '../terminal/context.ts';
 import { UsageError } from '../terminal/errors.ts';
 import { expectDecoded, readText } from './text-file.ts';
@@ -30,7 +32,7 @@ export class PasswordReader {
       throw new UsageError(
         'cannot read a password from a terminal, which would echo it. Pipe it to stdin, or use a file',
       );
-    this.#lines ??= (await stdin.setEncoding('utf8').toArray()).join('').split(/\r\n?|\n/);
+    this.#lines ??= legacyHookDecode(await buffer(stdin)).split(/\r\n?|\n/);
     return this.#lines.splice(0, 1);
   }
 }
