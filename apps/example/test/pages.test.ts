@@ -62,9 +62,9 @@ test('the resolver of options.md logs in with the password from a file', async (
   expect(await outputOf(code, own)).toEqual([String((await own.master()).port)]);
 });
 
-test('the copy of a reply in clients.md keeps only its own bytes in memory', async () => {
+test('the copy of a reply in troubleshooting.md keeps only its own bytes in memory', async () => {
   const code = `const reply = Buffer.from('token');
-    ${await blockWith('clients', 'Buffer')}
+    ${await blockWith('troubleshooting', 'Buffer')}
     console.log(String(copy), copy.buffer.byteLength);`;
   expect(await outputOf(code)).toEqual(['token 5']);
 });
