@@ -18,6 +18,19 @@ export function parseExamples(readme: string): Example[] {
   });
 }
 
+/** Joins the `js` blocks that start with the comment `// NAME.mjs` into one module, in which they need not import each other. */
+export function joinFiles(page: string, names: readonly string[]): Example {
+  const blocks = [...page.matchAll(/^```js\n([^]*?)^```$/gm)].map(([, code = '']) => code);
+  const lines = names.flatMap((name) => {
+    const block = blocks.find((code) => code.startsWith(`// ${name}.mjs\n`));
+    if (block === undefined) throw new Error(`The page has no file ${name}.mjs.`);
+    return block.split('\n');
+  });
+  const isNeeded = (line: string, index: number): boolean =>
+    !line.startsWith('import ') || (!line.includes("'./") && lines.indexOf(line) === index);
+  return { heading: names.join(', '), code: lines.filter(isNeeded).join('\n'), expectedOutput: [] };
+}
+
 /**
  * Replaces the placeholders `['s1:26379', …]`, `['127.0.0.1:26379']` and `[{ host: 's1', port: 26379 }, …]` with the addresses of real
  * sentinels.

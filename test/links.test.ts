@@ -19,7 +19,9 @@ function anchorOf(heading: string): string {
 const proseOf = (page: string): string => readFileSync(page, 'utf8').replaceAll(/^```[^]*?^```/gm, '');
 
 function anchorsOf(page: string): readonly string[] {
-  return [...proseOf(page).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => anchorOf(heading));
+  const prose = proseOf(page);
+  const headings = [...prose.matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => anchorOf(heading));
+  return [...headings, ...(prose.match(/(?<=<a id=")[^"]+/g) ?? [])];
 }
 
 /** The links of a page whose target file or heading does not exist. */

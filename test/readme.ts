@@ -17,7 +17,7 @@ import { inspect } from 'node:util';
 import { afterAll, expect, onTestFinished, TestRunner, vi } from 'vitest';
 import { withSentinels, type Example } from './examples.ts';
 
-export { parseExamples, type Example } from './examples.ts';
+export { joinFiles, parseExamples, type Example } from './examples.ts';
 
 const root: string = fileURLToPath(new URL('..', import.meta.url));
 

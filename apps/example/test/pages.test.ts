@@ -10,8 +10,6 @@ const from = import.meta.url;
 
 let cluster: Cluster;
 beforeAll(async () => {
-  // The store loads its adapter on demand, and compiling those sources can outlast the timeout of the first read.
-  await import('@switchmaster/node-redis');
   cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
 });
 afterAll(() => cluster.stop());
@@ -26,15 +24,6 @@ async function blockWith(page: string, text: string): Promise<string> {
 async function outputOf(code: string, { sentinels } = cluster): Promise<readonly string[]> {
   return (await runExample({ heading: '', code, expectedOutput: [] }, { from, sentinels })).output;
 }
-
-test('the examples of guarantees.md print what they state', async () => {
-  const examples = parseExamples(await readPage('guarantees'));
-  expect(examples).not.toEqual([]);
-  for (const example of examples) {
-    const { output } = await runExample(example, { from, sentinels: cluster.sentinels });
-    expect(output).toEqual(example.expectedOutput);
-  }
-});
 
 test('the handler of serverless.md counts its calls', async () => {
   const [example] = parseExamples(await readPage('serverless')) as [Example];

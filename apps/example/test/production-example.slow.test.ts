@@ -4,10 +4,10 @@ import type { AddressInfo } from 'node:net';
 // Loaded here, so that compiling it does not count toward the test's timeout.
 import '@switchmaster/ioredis';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
-import { parseExamples, runExample, typeErrors, type Example } from '@switchmaster/test-support/readme';
+import { joinFiles, runExample, typeErrors } from '@switchmaster/test-support/readme';
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
 import { eventually, until } from '@switchmaster/testing';
-import type { Redis } from 'ioredis';
+import type { Cache } from 'cache-manager';
 import { expect, test, vi } from 'vitest';
 import {
   commandsWith,
@@ -15,15 +15,19 @@ import {
   readPage,
   type Server,
   startDocumentedServers,
+  stubApplication,
   untilReplicated,
 } from './documented-servers.ts';
 
 const page = await readPage('production');
-const [example] = parseExamples(page) as [Example];
+const example = joinFiles(page, ['redis', 'cache', 'queue', 'counter', 'app']);
 const from = import.meta.url;
 const cli = await bundleProgram('packages/cli/src/bin.ts');
 
-test('the production example compiles', async () => expect(await typeErrors([example], { from })).toBe(''));
+test('the production example has no type errors, except that JavaScript declares no parameter types', async () => {
+  const errors = await typeErrors([example], { from });
+  expect(errors.replaceAll(/^.* error TS7006: .*\n/gm, '')).toBe('');
+});
 
 test('the production example is also plain JavaScript', () => {
   const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '--check'], {
@@ -38,6 +42,12 @@ test('the documented servers pass the doctor, and the example serves through a p
   await expectNoFindings(servers);
   await using service = await startService(servers);
   expect([await service.get('/live'), await service.get('/ready')]).toEqual(['OK', 'PONG']);
+  expect(await service.cache.wrap('answer', () => 42)).toBe(42);
+  expect(await service.cache.get('answer')).toBe(42);
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  for (const name of ['Ada', 'Ada again']) await service.sendLetter(name, 'order-1');
+  await service.sendLetter('Grace', 'order-2');
+  await eventually(() => expect(log.mock.calls).toEqual([['to Ada'], ['to Grace']]));
 
   await retryIfRejected(async () => {
     const old = await masterOf(servers);
@@ -52,8 +62,6 @@ test('the documented servers pass the doctor, and the example serves through a p
   await untilReplicated(master, 2);
   await expectNoFindings(servers);
   master.process.kill('SIGKILL');
-  // A request that is written to the dead connection is in doubt, and is rejected.
-  await until(() => service.redis.status !== 'ready');
   await requestDuring(service, servers, () => masterOf(servers, master));
   const last = await masterOf(servers);
   expect(console.info).toHaveBeenLastCalledWith(`The master is localhost:${last.port}`);
@@ -62,40 +70,37 @@ test('the documented servers pass the doctor, and the example serves through a p
   await eventually(async () => expect(await last.command('CLIENT', 'LIST')).not.toMatch(/user=app/));
 }, 240_000);
 
-interface Service extends AsyncDisposable {
-  readonly redis: Redis;
+interface Recipes {
+  readonly cache: Cache;
+  readonly sendLetter: (to: string, jobId: string) => Promise<unknown>;
+}
+
+interface Service extends Recipes, AsyncDisposable {
   get(path: string): Promise<string>;
 }
 
 async function startService({ sentinels, localize }: DocumentedServers): Promise<Service> {
-  const [REDIS_PASSWORD, SENTINEL_PASSWORD] =
-    commandsWith(page, 'node app.mjs').match(/(?<=_PASSWORD=)\S+/g) ?? [];
-  for (const [name, value] of Object.entries({
-    REDIS_PASSWORD,
-    SENTINEL_PASSWORD,
-    HOST: '127.0.0.1',
-    PORT: '0',
-  }))
-    vi.stubEnv(name, value);
-  for (const method of ['info', 'warn'] as const) vi.spyOn(console, method).mockReturnValue();
+  stubApplication(page);
+  vi.stubEnv('HOST', '127.0.0.1');
+  vi.stubEnv('PORT', '0');
   const { exports } = await runExample(
     { ...example, code: localize(example.code) },
     {
       from,
       sentinels: sentinels.map(({ host, port }) => ({ host, port })),
       without: "process.once('SIGTERM', () => void shutDown());",
-      append: 'export { redis, server, shutDown };',
+      append: 'export { server, shutDown };',
     },
   );
-  const { redis, server, shutDown } = exports as {
-    redis: Redis;
+  const { cache, sendLetter, server, shutDown } = exports as unknown as Recipes & {
     server: HttpServer;
     shutDown: () => Promise<void>;
   };
   const { port } = server.address() as AddressInfo;
   let stopped: Promise<void> | undefined;
   return {
-    redis,
+    cache,
+    sendLetter,
     get: async (path) => await (await fetch(`http://127.0.0.1:${port}${path}`)).text(),
     [Symbol.asyncDispose]: () => (stopped ??= shutDown()),
   };

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { closedPort } from '@switchmaster/test-support/closed-port';
-import { parseExamples, runExample, type Example } from '@switchmaster/test-support/readme';
+import { joinFiles, parseExamples, runExample, type Example } from '@switchmaster/test-support/readme';
 import {
   eventually,
   startCluster,
@@ -35,15 +35,16 @@ async function missingOutput(page: string, sentinels: readonly Address[]): Promi
   return missing;
 }
 
-test.each(['bullmq', 'clients', 'migrate', 'durable'])('the examples of %s.md run', async (page) => {
+test.each(['clients', 'migrate', 'durable'])('the examples of %s.md run', async (page) => {
   expect(await missingOutput(await read(page), cluster.sentinels)).toEqual([]);
 });
 
-test('the producer of bullmq.md times out if it starts without Redis, and recovers', async () => {
+test('the producer of production.md times out if it starts without Redis, and recovers', async () => {
   await using own = await startCluster({ replicas: 1, sentinels: 1 });
   await own.stopSentinel(0);
-  const [example] = parseExamples(await read('bullmq')) as [Example];
-  const lines = example.code.match(/^(import|const (deployment|durable|producer|queue)) [^;]*;/gm) ?? [];
+  const example = joinFiles(await read('production'), ['queue']);
+  const lines = example.code.match(/^(import|const (producer|queue)) [^;]*;/gm) ?? [];
+  lines.unshift("const resolver = { name: 'mymaster', sentinels: ['s1:26379'] };");
   const { exports } = await runExample(
     { ...example, code: lines.join('\n').replace('15_000', '300') },
     {

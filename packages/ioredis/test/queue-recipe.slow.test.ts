@@ -1,16 +1,17 @@
 import { readFile } from 'node:fs/promises';
 import { isSwitchmasterError } from '@switchmaster/core';
-import { parseExamples, runExample, type Example } from '@switchmaster/test-support/readme';
+import { joinFiles, runExample } from '@switchmaster/test-support/readme';
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import type { Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { expect, onTestFinished, test } from 'vitest';
 
-/** Starts the producer and the worker of bullmq.md, without their logging. */
+/** Starts the producer and the worker of production.md, without their logging. */
 async function startRecipe({ sentinels }: Cluster): Promise<Queue> {
-  const page = await readFile(new URL('../../../docs/bullmq.md', import.meta.url), 'utf8');
-  const [example] = parseExamples(page) as [Example];
-  const code = example.code.replace(/^const done [^]*/m, '').replaceAll(/console\.\w+/g, 'void ');
+  const page = await readFile(new URL('../../../docs/production.md', import.meta.url), 'utf8');
+  const example = joinFiles(page, ['queue']);
+  const resolver = "const resolver = { name: 'mymaster', sentinels: ['s1:26379'] };";
+  const code = resolver + example.code.replaceAll(/console\.\w+/g, 'void ');
   const append = 'export { queue, worker }; export const clients = [connection, producer];';
   const { exports } = await runExample({ ...example, code }, { from: import.meta.url, sentinels, append });
   const { queue, worker, clients } = exports as { queue: Queue; worker: Worker; clients: Redis[] };
