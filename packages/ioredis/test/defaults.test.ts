@@ -63,6 +63,7 @@ describe.each(libraries)('%s: a write in doubt', (_, client) => {
     ['resending on', () => created(on), 'all'],
     ['resending on, before sentinelConnection()', () => spread(on), 'all'],
     ['resending on, after it', () => spread({}, on), 'all'],
+    ['resending on, after a leftover option', () => spread({ sentinelReconnectStrategy: null }, on), 'all'],
     ['resending on in a duplicate', () => track(spread().duplicate(on)), 'all'],
     ['no retry limit', () => spread({}, forever), 'all'],
     ['no retry limit, and resending off', () => spread(off, forever), 'none'],

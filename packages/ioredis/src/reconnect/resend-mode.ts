@@ -19,15 +19,18 @@ export function resendModeOf(options: ResendOptions): ResendMode {
   return resends === harmlessOnly && maxRetriesPerRequest !== null ? 'harmless' : 'all';
 }
 
+/** These precede the option in ioredis' defaults. Only its own Sentinel support uses them, but some may be left over. */
+const earlierDefaults = ['sentinels', 'sentinelReconnectStrategy', 'natMap', 'updateSentinels'];
+
 /**
  * Replaces ioredis' default in the options that it has parsed. ioredis appends its defaults to the application's
- * options, so the option is a default if it follows an earlier one, which only its own Sentinel support uses.
+ * options, so the option is a default if it follows all of {@link earlierDefaults}.
  * `sentinelConnection()` cannot supply the value, because spreading it could overwrite the application's.
  */
 export function replaceResendDefault(options: ResendOptions): void {
   const names = Object.keys(options);
-  const isDefault =
-    names.indexOf('autoResendUnfulfilledCommands') > names.indexOf('sentinelReconnectStrategy');
+  const position = names.indexOf('autoResendUnfulfilledCommands');
+  const isDefault = earlierDefaults.every((name) => names.indexOf(name) < position);
   if (isDefault && options.autoResendUnfulfilledCommands)
     options.autoResendUnfulfilledCommands = harmlessOnly;
 }
