@@ -120,6 +120,8 @@ test('when a frozen master is replaced, only the harmless commands are resent', 
   await own.freeze(old);
   const outcomes = clients.map((redis) =>
     outcomesOf([
+      redis.get('other'),
+      redis.get('ü'),
       redis.set('ü', 1),
       redis.incr('ü'),
       redis.set('lock', 1, 'NX'),
@@ -129,7 +131,7 @@ test('when a frozen master is replaced, only the harmless commands are resent', 
     ]),
   );
   for (const one of await Promise.all(outcomes))
-    expect(one).toEqual(['IN_DOUBT', 'IN_DOUBT', 'IN_DOUBT', 'OK', null, 0]);
+    expect(one).toEqual([null, 'IN_DOUBT', 'IN_DOUBT', 'IN_DOUBT', 'IN_DOUBT', 'OK', null, 0]);
 });
 
 describe.each(libraries)('%s: a command that times out', (_, client) => {

@@ -88,6 +88,11 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    */
   readonly isResendable?: ((commandName: string, args: () => readonly string[]) => boolean) | undefined;
   /**
+   * For adapters. Whether `isResendable` refuses a command that precedes a rejected write to one of its keys. Otherwise
+   * every read that precedes a rejected write is rejected too.
+   */
+  readonly comparesKeys?: boolean | undefined;
+  /**
    * For adapters. With a library that reconnects by itself: the closed stream that this one replaces. The connection keeps
    * its name, and `readReplicas` and `WAIT` take the earlier writes into account.
    */
@@ -138,6 +143,7 @@ const adapterOptionNames = Object.keys({
   shareCertificate: 0,
   replacesUser: 0,
   isResendable: 0,
+  comparesKeys: 0,
   previous: 0,
   blockingGraceMs: 0,
   clientTimeoutsMs: 0,

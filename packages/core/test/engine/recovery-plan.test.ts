@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { classifyServerError } from '../../src/commands/server-errors.ts';
 import { errorOf, Reply, type Exchange } from '../../src/engine/exchange.ts';
 import { parseHeader } from '../../src/engine/protocol/header.ts';
+import { argsOf } from '../../src/engine/protocol/request.ts';
 import { actionsFor, outcomesOf, type Evidence } from '../../src/engine/recovery/plan.ts';
 import { nextSession } from '../../src/engine/session/session.ts';
 import { exchangeOf, resp } from './support.ts';
@@ -125,4 +126,14 @@ test.each([
   const [write = exchangeOf('')] = parse(step);
   write.durable = { confirmation: { status: 'pending' } };
   expect(plan([write], {})).toBe(action);
+});
+
+test.each<[steps: string, comparesKeys: boolean, actions: string]>([
+  ['GET a, GET b, INCR b', true, 'resend reject reject'],
+  ['GET a, GET b, INCR b', false, 'reject reject reject'],
+  ['GET a, SET a 1 => +OK!, INCR b', true, 'reject deliver reject'],
+])('reads before a rejected write: %s, with comparesKeys %s', (steps, comparesKeys, actions) => {
+  const outcomes = outcomesOf(parse(steps), crash);
+  const planned = actionsFor(outcomes, ({ request }) => argsOf(request)[1] !== 'b', comparesKeys);
+  expect(planned.map(({ action }) => action).join(' ')).toBe(actions);
 });

@@ -85,10 +85,14 @@ export function outcomesOf(exchanges: readonly Exchange[], evidence: Evidence): 
   return exchanges.map((exchange, at) => ({ exchange, outcome: outcomeOf(exchange, at) }));
 }
 
-/** `mayRepeat` is the client's retry policy: whether it accepts that a command runs twice. */
+/**
+ * `mayRepeat` is the client's retry policy: whether it accepts that a command runs twice. With `comparesKeys`, the policy
+ * also refuses a command that precedes a rejected write to one of its keys.
+ */
 export function actionsFor(
   assessed: readonly Assessed[],
   mayRepeat: (exchange: Exchange) => boolean,
+  comparesKeys: boolean = false,
 ): Planned[] {
   const planned = assessed.map((one) => ({ ...one, action: actionFor(one, mayRepeat) }));
   const lastChange = lastKeptWrite(planned);
@@ -98,10 +102,14 @@ export function actionsFor(
     ({ exchange, outcome }) =>
       (outcome === 'may-have-run' || outcome === 'too-late') && mayHaveWritten(exchange),
   );
+  // The policy knows nothing of the writes that have a reply.
+  const lastAnswered = assessed.findLastIndex(({ exchange }) => exchange.reply !== undefined);
+  const isUnaffected = (exchange: Exchange, at: number): boolean =>
+    comparesKeys && at > lastAnswered && mayRepeat(exchange);
   const actionInOrder = ({ exchange, outcome, action }: Planned, at: number): Action => {
     if (outcome === 'may-have-run' || (outcome === 'has-run' && hasSideEffect(exchange))) return action;
     // A resend would come after a later write that stays in effect, and give an answer that no server could have given.
-    if (at < lastChange && dependsOnData(exchange))
+    if (at < lastChange && dependsOnData(exchange) && !isUnaffected(exchange, at))
       return exchange.reply?.isComplete && at < firstUnproven ? 'deliver' : 'reject';
     // The reply may depend on an earlier command that the next server does not have.
     return at > firstUnsettled ? 'resend' : action;

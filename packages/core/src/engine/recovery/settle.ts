@@ -116,11 +116,13 @@ function settleAll(
   // After a timeout, the server that has replied may stay the master, so a resend would run twice.
   const isResent = ({ request, reply }: Exchange): boolean =>
     !(options.hasTimedOut && continues && reply?.isComplete) && mayRepeat(engine, request, continues);
-  const decisions = actionsFor(assessed, isResent).map((planned) => ({
-    ...planned,
-    action: continues && isExhausted(planned) ? 'reject' : planned.action,
-    losses: lossesOf(planned.exchange, main, engine.now),
-  }));
+  const decisions = actionsFor(assessed, isResent, continues && engine.options.comparesKeys).map(
+    (planned) => ({
+      ...planned,
+      action: continues && isExhausted(planned) ? 'reject' : planned.action,
+      losses: lossesOf(planned.exchange, main, engine.now),
+    }),
+  );
   logDecisions(decisions, options.reason, continues);
   if (main) deliverPushes(engine, main);
   deliverOrRequeue(engine, decisions, options);
