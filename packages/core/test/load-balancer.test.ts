@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import { eventually, startFakeNode, type Address, type FakeNode } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
-import { createResolver, type Resolver } from '../src/index.ts';
+import { createClientFactory, createResolver, type Resolver } from '../src/index.ts';
 import { Random } from './model/base/random.ts';
 import {
   addressOnly,
@@ -113,6 +113,27 @@ it('the master is kept while a second node reports that role, and followed when 
   at(service.nodes, 1).demote(await deadAddress());
 
   await eventually(async () => expect(await writeOften(service)).toEqual([2]));
+  expect(service.seen.events.switch).toHaveLength(1);
+});
+
+it("a factory's client leaves a replica while the monitor is on the master", async () => {
+  let next = 1;
+  await using service = await startService(1, () => next);
+  await write(service);
+  await using factory = createClientFactory(service.resolver, {
+    create: () => at(service.nodes, next),
+    close() {},
+    classifyError: () => 'refused',
+  });
+  next = 2;
+  expect((await factory.get(within(20_000))).role).toBe('replica');
+  next = 1;
+
+  const role = factory.run((node) =>
+    node.role === 'master' ? Promise.resolve(node.role) : Promise.reject(new Error('READONLY')),
+  );
+
+  expect(await role).toBe('master');
   expect(service.seen.events.switch).toHaveLength(1);
 });
 

@@ -197,7 +197,7 @@ export class CallQueue<Client> {
     if (handle === this.#clients.current) this.#resolver.suspect(handle.address, error);
     if (handle === this.#clients.current && failure === 'lost' && wasSilent)
       this.#clients.replaceUnresponsive(handle);
-    if (failure === 'refused') this.#clients.renewIfUnmonitored(handle);
+    if (failure === 'refused') this.#clients.onRefused(handle);
     if (failure === 'lacks-replicas' && !this.#resolver.topology.lacksReplicas) return call.reject(error);
     this.#retryOrReject(call, handle, failure, error, handle.generation !== this.#clients.generation);
   }
