@@ -38,6 +38,8 @@ it('the last address of a name is used after a lookup has hung for 5 s', async (
   const startedAt = now();
   expect((await nodes.connect()).remoteAddress).toBe(node.host);
   expect(now() - startedAt).toBeGreaterThan(4500);
+  // The default connect timeout of node-redis ends an attempt before it can have waited that long.
+  expect((await nodes.connect({ attempt: { timeoutMs: 4500 } })).remoteAddress).toBe(node.host);
 });
 
 it('a handover behind a host name is measured as lossless', async () => {

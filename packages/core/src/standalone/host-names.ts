@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import { addressKey, formatAddress, type NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
 import { SwitchmasterError, toSentence } from '../errors.ts';
-import { isNotFound, lookUpUntil } from '../wire/lookup.ts';
+import { isLookupHung, isNotFound, lookUpUntil } from '../wire/lookup.ts';
 import { routeKey, type NodeReport, type Target } from './node-reports.ts';
 import type { ParsedNodeSetOptions } from './types.ts';
 
@@ -43,7 +43,9 @@ export class HostNames {
   /** If DNS times out or fails temporarily, returns the last addresses, each with the run ID that it must still have. */
   async resolveOrRecall(nodes: readonly NodeAddress[] = this.#options.addresses): Promise<Target[]> {
     const all = nodes.map(async (node) => {
-      const targets = await this.resolve(node, now());
+      // A client whose connect timeout is 5 s or less would never outlast another wait for the same lookup.
+      const isHung = this.addressesOf(node).length > 0 && isLookupHung(node.host, this.#options.server);
+      const targets = isHung ? [] : await this.resolve(node, now());
       const last = this.addressesOf(node).map((address) => ({ node, address }));
       if (targets[0]?.isListed || last.length === 0) return targets;
       return last.map((route) => ({ ...route, runId: this.#runIds.get(routeKey(route)) }));

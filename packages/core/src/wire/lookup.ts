@@ -40,7 +40,7 @@ export function lookupHost(
   onResult: (result: LookupResult) => void,
 ): () => void {
   const lookups = lookupsOf(custom);
-  const key = `${host} ${options.family ?? 0}`;
+  const key = keyOf(host, options.family);
   const existing = lookups.get(key);
   const isNew = existing === undefined || isExpired(existing, custom !== undefined);
   const lookup: Lookup = isNew ? { startedAt: now(), waiters: new Set(), hasTimedOut: false } : existing;
@@ -107,6 +107,13 @@ export function lookUpUntil(
   });
 }
 
+/** Whether {@link lookUpUntil} would join a lookup that has already timed out, and still has no result. */
+export function isLookupHung(host: string, { family, lookup, tls }: HostOptions): boolean {
+  const custom = tls?.lookup ?? lookup;
+  const running = lookupsOf(custom).get(keyOf(host, family));
+  return running?.hasTimedOut === true && !running.late && !isExpired(running, custom !== undefined);
+}
+
 export class LookupTimeoutError extends Error {
   constructor(host: string) {
     super(`DNS lookup of ${host} timed out after ${lookupTimeoutMs} ms`);
@@ -116,6 +123,10 @@ export class LookupTimeoutError extends Error {
 /** Whether DNS has replied that the name has no address. Any other failure may be temporary. */
 export function isNotFound({ code }: NodeJS.ErrnoException): boolean {
   return code === 'ENOTFOUND' || code === 'ENODATA';
+}
+
+function keyOf(host: string, family: LookupOptions['family'] = 0): string {
+  return `${host} ${family}`;
 }
 
 function lookupsOf(custom: LookupFunction | undefined): Map<string, Lookup> {
