@@ -19,6 +19,10 @@ it.each([
   ...['SSL=true', 'TLS_ENABLED=yes', 'USE_TLS=1', 'ENABLE_SSL=on', 'TLS_MODE=required', 'SSL_ENABLE=1'].map(
     (pair) => [`${pair} HOST=r1`, 'Set REDIS_TLS=1'],
   ),
+  ...['SCHEME=tls', 'PROTOCOL=rediss', 'SECURE=true', 'TLS_REQUIRED=1', 'REQUIRE_SSL=1'].map((pair) => [
+    `${pair} HOST=r1`,
+    'Set REDIS_TLS=1',
+  ]),
   ['SSL=true HOST=r1 TLS=0', 'Set REDIS_TLS=1'],
   ['SSL=true URL=rediss+sentinel://s1/m SWITCHMASTER_NODE_TLS=0', 'Set REDIS_TLS=1'],
   ['SENTINEL_ENABLE_TLS=true SENTINELS=s1 SWITCHMASTER_NODE_TLS=1', 'Set REDIS_SENTINEL_TLS=1'],
@@ -93,7 +97,8 @@ it.each([
   'URL=redis://default:a@r1 PASSWORD=b',
   'URL=redis://app:a@r1 USERNAME=app PASSWORD=b',
   'URL=sentinel://s1/m SENTINEL_TLS=1 SENTINEL_ENABLE_TLS=1',
-  'HOST=r1 TLS=1 TLS_MODE=required',
+  'HOST=r1 TLS=1 TLS_MODE=required SCHEME=tls',
+  'HOST=r1 SCHEME=tcp PROTOCOL=3 SECURE=false DATABASE=redis',
   'HOST=r1 SSL_ENABLED=false SSL_CA=ca.pem',
   'HOST=r1 TLS=0 TLS_CA=ca.pem',
   'HOST=r1 TLS=1 TLS_CA_FILE=ca.pem NODE_EXTRA_CA_CERTS=ca.pem',

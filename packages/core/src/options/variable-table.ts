@@ -31,7 +31,7 @@ export type VariableRow = readonly [
   isAccepted: (text: string, applied: Applied) => boolean,
 ];
 
-const tlsSwitch = /^REDIS_((USE|ENABLE)_(TLS|SSL)|SSL|(TLS|SSL)_(ENABLED?|MODE))$/;
+const tlsSwitch = /^REDIS_((USE|ENABLE|REQUIRE)_(TLS|SSL)|SSL|SECURE|(TLS|SSL)_(ENABLED?|MODE|REQUIRED))$/;
 const sentinelTlsSwitch = /^REDIS_SENTINEL_((USE|ENABLE)_(TLS|SSL)|SSL|(TLS|SSL)_(ENABLED?|MODE))$/;
 const sentinelSwitch = /^REDIS_((USE|ENABLE)_SENTINELS?(_MODE)?|SENTINEL|SENTINELS?_(ENABLED?|MODE))$/;
 const addressPart = '(_(HOSTS?|HOSTNAME|NODES?|IP|PORT|ADDR|ADDRESS|ENDPOINT|URI|URL))?';
@@ -52,6 +52,7 @@ const byUrl = 'The URL in $SOURCE takes precedence';
 export const variableTable: readonly VariableRow[] = [
   // TLS
   [tlsSwitch, 'refuse', 'Set REDIS_TLS=1 instead', (text, { node }) => isOff(text) || node.tls],
+  [/^REDIS_(SCHEME|PROTOCOL)$/, 'refuse', 'Set REDIS_TLS=1 instead', (text, { node }) => !/^(tls|ssl|rediss|valkeys)\b/i.test(text) || node.tls],
   [sentinelTlsSwitch, 'refuse', 'Set REDIS_SENTINEL_TLS=1 instead', (text, a) => isOff(text) || !a.usesSentinel || a.sentinel.tls],
   [/^REDIS_(TLS|SSL)_CA(_CERTS?)?(_FILE|_PATH)?$/, 'refuse', tlsFileAdvice('CA'), hasTlsFile('ca')],
   [/^REDIS_(TLS|SSL)_CERT(_FILE|_PATH)?$/, 'refuse', tlsFileAdvice('CERT'), hasTlsFile('cert')],
@@ -68,8 +69,8 @@ export const variableTable: readonly VariableRow[] = [
   [['node.passwordFile', 'node.password'], 'refuse', 'It would replace the username in $SOURCE too. Set REDIS_USERNAME as well', (_, a) => keepsUrlUser(a, 'node')],
   [['sentinel.passwordFile', 'sentinel.password'], 'refuse', 'It would replace the sentinel username in $SOURCE too. Set REDIS_SENTINEL_USERNAME as well', (_, a) => keepsUrlUser(a, 'sentinel')],
 
-  // The database
-  [/^REDIS_DATABASE$/, 'refuse', useRedisDb, (text, a) => isDatabaseApplied(Number(text), a.database)],
+  // The database. Bitnami's images set REDIS_DATABASE=redis, which names none.
+  [/^REDIS_DATABASE$/, 'refuse', useRedisDb, (text, a) => isDatabaseApplied(Number(text) || 0, a.database)],
   [/^REDIS_SENTINEL_DB$/, 'refuse', useRedisDb, (text, a) => !a.usesSentinel || isDatabaseApplied(Number(text), a.database)],
   [['database'], 'refuse', 'The URL in $SOURCE has another database. Set it in one place', (text, a) => isDatabaseApplied(Number(text), a.database)],
 
