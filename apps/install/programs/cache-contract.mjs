@@ -70,9 +70,20 @@ async function expectContract(t, client, { layout, ofClient, keyPrefix }) {
   );
 }
 
+/** With a node-redis that would ignore the prefix, there is no client to test. */
+async function connectIfSupported(connect, keyPrefix) {
+  try {
+    return await connect({ keyPrefix });
+  } catch (error) {
+    if (keyPrefix && error.message.includes('needs node-redis 6.1')) return undefined;
+    throw error;
+  }
+}
+
 for (const [library, connect] of Object.entries(clients)) {
   for (const [ofClient, ofStores] of prefixes) {
-    const client = await connect({ keyPrefix: ofClient });
+    const client = await connectIfSupported(connect, ofClient);
+    if (!client) continue;
     const cells = Object.keys(layouts).flatMap((layout) =>
       ofStores.map((keyPrefix) => ({ layout, ofClient, keyPrefix })),
     );

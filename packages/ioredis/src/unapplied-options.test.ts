@@ -78,6 +78,21 @@ describe('the preload hook', () => {
     },
   );
 
+  test.each([
+    ['rediss://r1', { tls: {}, enableTLSForSentinelMode: true }],
+    ['redis://app:secret@r1', { username: 'app', password: 'secret' }],
+    ['redis://r1/2', { db: 2 }],
+  ])('accepts the unused `url` %s only beside %j', (url, options) => {
+    expect(() => hooked({ url })).toThrow('`url` cannot be applied');
+    expect(hooked({ url, ...options }).options.Connector).toBe(SentinelConnector);
+    expect(hooked({ url: 'redis://r1/0', ...options }).options.Connector).toBe(SentinelConnector);
+  });
+
+  test.each(['durable', 'readReplicas'])('refuses `%s` without `sentinels`', (name) => {
+    expect(() => hooked({ sentinels: null, [name]: true })).toThrow(`createRedis(url, { ${name} })`);
+    expect(hooked({ sentinels: null, [name]: false }).options.Connector).toBeUndefined();
+  });
+
   test('leaves a client to ioredis only if it asks for nothing that ioredis would ignore', () => {
     const sentinels = [{ host: 'no host' }];
     expect(hooked({ sentinels }).options.Connector).toBeUndefined();

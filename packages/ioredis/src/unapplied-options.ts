@@ -2,6 +2,7 @@
 
 import { SwitchmasterError, type Deployment, type Resolver } from '@switchmaster/core';
 import {
+  checkUnusedUrl,
   hasPlainNodes,
   parseDurable,
   parseReadReplicas,
@@ -9,7 +10,7 @@ import {
   valuesInEffect,
 } from '@switchmaster/core/internal';
 import type { ClientOptions } from './options.ts';
-import { optionNames } from './sentinel-options.ts';
+import { optionNames, usesTls } from './sentinel-options.ts';
 
 /** Checks `durable` and `readReplicas` as passed to `duplicate()`, beside `sentinelConnection()` or under the preload hook. */
 export function checkAdapterOptions({ durable, readReplicas, switchmaster }: ClientOptions): void {
@@ -63,6 +64,21 @@ export function checkSentinelModeTls(options: ClientOptions, args: readonly unkn
   if (args.some((one) => (one as ClientOptions | undefined)?.enableTLSForSentinelMode !== undefined)) return;
   throw refusal(
     '`tls` cannot be applied without `enableTLSForSentinelMode`. Set that option to true, or to false for nodes without TLS.',
+  );
+}
+
+/** Under the preload hook, checks a `url` beside `sentinels`, which ioredis does not read. */
+export function checkUrl(options: ClientOptions & { readonly url?: unknown; readonly db?: number }): void {
+  const { url, username, password, db: database } = options;
+  checkUnusedUrl(url, { tls: usesTls(options), username, hasPassword: Boolean(password), database });
+}
+
+/** The preload hook leaves a client without `sentinels` to ioredis, which ignores our options. */
+export function checkNoAdapterOptions(options: ClientOptions): void {
+  const name = (['durable', 'readReplicas'] as const).find((one) => options[one]);
+  if (name === undefined) return;
+  throw refusal(
+    `\`${name}\` cannot be applied to a client without \`sentinels\`. Remove it, or use createRedis(url, { ${name} }).`,
   );
 }
 

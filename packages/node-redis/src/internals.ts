@@ -178,6 +178,11 @@ export function replaceExecute(sentinel: object, replacement: Execute): void {
   Object.assign(selfOf(sentinel), { _execute: replacement });
 }
 
+/** Whether a client, pool or sentinel object has the option `keyPrefix`, which came with node-redis 6.1. */
+export function appliesKeyPrefix(created: object): boolean {
+  return '_keyPrefix' in created;
+}
+
 export function isExecuteReplaced(sentinel: object): boolean {
   return Object.hasOwn(selfOf(sentinel), '_execute');
 }

@@ -69,6 +69,7 @@ export interface ClientOptions extends OwnOptions, CredentialOptions {
   readonly url?: string | undefined;
   readonly socket?: (SocketOptions & Partial<Record<'host' | 'port' | 'path' | 'tls', unknown>>) | undefined;
   readonly database?: number | undefined;
+  readonly keyPrefix?: unknown;
   readonly commandOptions?: { readonly timeout?: number | undefined } | undefined;
   readonly commandsQueueMaxLength?: number | undefined;
   readonly disableOfflineQueue?: boolean | undefined;

@@ -3,7 +3,7 @@
 export { clientLeases } from '../adapter/client-leases.ts';
 export { isConnectedBrand } from '../adapter/is-connected.ts';
 export { checkMisplacedOptions, resolverNamesIn } from '../adapter/misplaced-options.ts';
-export { logRestrictions, needsHook, preloadSettings } from '../adapter/preload.ts';
+export { checkUnusedUrl, logRestrictions, needsHook, preloadSettings } from '../adapter/preload.ts';
 export { hasPlainNodes, unappliedServerOptions, valuesInEffect } from '../adapter/values-in-effect.ts';
 export { addressKey, parseAddress, sameAddress } from '../address.ts';
 export { providerCredentials } from '../auth/client-credentials.ts';

@@ -14,7 +14,12 @@ import { hookConstructor } from '../constructor-hook.ts';
 import type { Client, RedisClass } from '../internals.ts';
 import { roleOf } from '../options.ts';
 import { libraryNames, optionNames, resolverOptions, sentinelAddresses } from '../sentinel-options.ts';
-import { checkAdapterOptions, checkSentinelModeTls } from '../unapplied-options.ts';
+import {
+  checkAdapterOptions,
+  checkNoAdapterOptions,
+  checkSentinelModeTls,
+  checkUrl,
+} from '../unapplied-options.ts';
 import { sourceFor } from './leases.ts';
 import { SentinelConnector, type SentinelClientOptions } from './sentinel-connector.ts';
 
@@ -54,7 +59,7 @@ export function patchClass(Class: RedisClass, library: string, log: Log): boolea
 }
 
 const placement = {
-  // Applications and libraries often pass their own configuration on, with its `url`.
+  // `checkUrl()` checks `url`, without a warning.
   applied: [...libraryNames, ...hookOptionNames, 'url'],
   fix: (): string =>
     'The preload hook does not take it. Use createRedis(), and pass it in the first argument.',
@@ -70,9 +75,13 @@ function replaceConnector(
   // A duplicate inherits the connector, but may have other options.
   if (options.Connector === SentinelConnector) delete options.Connector;
   if (options.Connector) return debug?.(`hook: leave a client of ${library} alone: it has a \`Connector\``);
-  if (!options.sentinels) return debug?.(`hook: leave a client of ${library} alone: it has no \`sentinels\``);
+  if (!options.sentinels) {
+    checkNoAdapterOptions(options);
+    return debug?.(`hook: leave a client of ${library} alone: it has no \`sentinels\``);
+  }
   checkAdapterOptions(options);
   checkSentinelModeTls(options, args);
+  checkUrl(options);
   const translation = translate(options);
   if ('error' in translation && needsHook(options)) throw translation.error;
   checkMisplacedOptions(

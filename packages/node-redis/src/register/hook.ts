@@ -5,6 +5,7 @@ import type { Library } from '../library.ts';
 import { checkIgnoredOptions } from '../sentinel/misplaced-options.ts';
 import { optionNames, type SentinelOptions } from '../sentinel/options.ts';
 import { patchSentinel, type Sentinel } from '../sentinel/patch.ts';
+import { checkKeyPrefix } from '../unapplied-options.ts';
 
 /** Shared by all copies of this package, so that a class is patched only once. */
 const patched: unique symbol = Symbol.for('switchmaster.patched');
@@ -21,6 +22,7 @@ export function patchClass(
   const { factory } = Class;
   const patch = (sentinel: Sentinel, options: SentinelOptions): Sentinel => {
     checkIgnoredOptions(options, true);
+    checkKeyPrefix(sentinel, options);
     try {
       patchSentinel(sentinel, library(), options);
       const { addresses } = parseLocation(options.sentinelRootNodes, 'sentinels', 'sentinel');

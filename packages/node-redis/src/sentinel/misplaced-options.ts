@@ -1,12 +1,14 @@
 import { SwitchmasterError, type ResolverOptions } from '@switchmaster/core';
 import {
   checkMisplacedOptions,
+  checkUnusedUrl,
   failoverOptionNames,
   hookOptionNames,
   pickFailoverOptions,
   pickHookOptions,
   warnIgnoredOnce,
 } from '@switchmaster/core/internal';
+import { certificatesIn } from '../unapplied-options.ts';
 import { isFailoverOption, type SentinelOptions, type ServerClientOptions } from './options.ts';
 
 /**
@@ -27,6 +29,8 @@ export function checkIgnoredOptions(options: SentinelOptions, isHook: boolean): 
   };
   const failover = isHook ? pickHookOptions(options) : pickFailoverOptions(options);
   checkLevels(options);
+  checkTlsIsChosen(options);
+  checkUrl(options);
   checkSentinelOptions(options, { ...resolver, ...failover }, isHook ? hookOptionNames : failoverOptionNames);
   warnOfSocketOptions(options);
 }
@@ -87,6 +91,29 @@ function checkLevels(options: SentinelOptions & ServerClientOptions): void {
       'INVALID_OPTION',
       'createSentinel() cannot apply `nodeClientOptions.keyPrefix`. Move it to the top level, or remove it to keep using the keys that were stored without it.',
     );
+}
+
+/** node-redis uses certificates only with `socket.tls`. Any value there shows that the application has chosen. */
+function checkTlsIsChosen(options: SentinelOptions): void {
+  for (const name of ['nodeClientOptions', 'sentinelClientOptions'] as const) {
+    const socket = options[name]?.socket ?? {};
+    const [certificate] = certificatesIn(socket);
+    if (certificate && !('tls' in socket))
+      throw new SwitchmasterError(
+        'INVALID_OPTION',
+        `\`${name}.socket.${certificate}\` cannot be applied without \`socket.tls\`. Set that option to true, or to false for servers without TLS.`,
+      );
+  }
+}
+
+function checkUrl({ url, database, nodeClientOptions }: SentinelOptions & ServerClientOptions): void {
+  const node = nodeClientOptions ?? {};
+  checkUnusedUrl(url, {
+    tls: Boolean(node.socket?.tls),
+    username: node.username,
+    hasPassword: Boolean(node.password ?? node.credentialsProvider),
+    database: database ?? node.database,
+  });
 }
 
 /** Warns of the socket options that the resolver lacks. With TLS, it passes `localAddress` on among the TLS options. */

@@ -27,6 +27,7 @@ type ServerOptions = NonNullable<ResolverOptions['node']>;
 export interface ServerClientOptions extends CredentialOptions {
   readonly keyPrefix?: unknown;
   readonly url?: string | undefined;
+  readonly database?: number | undefined;
   readonly socket?: ServerSocketOptions | undefined;
 }
 

@@ -9,6 +9,7 @@ import {
 import { invoke, isUnsubscribe, isVersion6, subscriptionMethods, type Library } from '../library.ts';
 import { defaultWaitMs, hasTimeout } from '../options.ts';
 import { assertSentinelInternals } from '../private-members.ts';
+import { checkKeyPrefix } from '../unapplied-options.ts';
 import { Backend, type BackendOwner, type LeaseHandle } from './backend.ts';
 import { checkIgnoredOptions } from './misplaced-options.ts';
 import type { SentinelOptions } from './options.ts';
@@ -41,6 +42,7 @@ export function patchSentinel(
   extension?: Extension,
 ): Sentinel {
   assertSentinelInternals(library, sentinel);
+  checkKeyPrefix(sentinel, options);
   const self = selfOf(sentinel);
   const backend = new Backend(library, options, self, extension ? 'client' : 'sentinel');
   // A sentinel object passes its timeout with each command, and node-redis' default would end before a long hold.
