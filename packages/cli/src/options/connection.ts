@@ -44,9 +44,16 @@ export function addConnectionOptions(command: Command): Command {
   return command;
 }
 
-/** Reads the options for one master. Flags override the environment, which overrides the config file. */
-export async function readConnectionOptions(command: Command, context: Context): Promise<ConnectionOptions> {
-  const [first, ...others] = await readAllConnectionOptions(command, context);
+/**
+ * Reads the options for one master. Flags override the environment, which overrides the config file. `checkVariables` gets
+ * the variables that apply to its servers.
+ */
+export async function readConnectionOptions(
+  command: Command,
+  context: Context,
+  checkVariables?: (env: Environment) => void,
+): Promise<ConnectionOptions> {
+  const [first, ...others] = await readAllConnectionOptions(command, context, new Map(), checkVariables);
   if (first && others.length === 0) return first;
   if (!first)
     throw new UsageError('the sentinels monitor no master. Check "sentinel monitor" in sentinel.conf');
@@ -59,11 +66,14 @@ export async function readAllConnectionOptions(
   command: Command,
   context: Context,
   timedOut: TimedOutServers = new Map(),
+  checkVariables?: (env: Environment) => void,
 ): Promise<readonly ConnectionOptions[]> {
   const passwords = new PasswordReader(context);
   const all: ConnectionOptions[] = [];
-  for (const resolved of await readSettings(command, context))
+  for (const resolved of await readSettings(command, context)) {
+    checkVariables?.(resolved.env);
     all.push(...(await optionsFrom(resolved, passwords, context, timedOut)));
+  }
   return all;
 }
 

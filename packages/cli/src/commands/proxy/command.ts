@@ -4,6 +4,7 @@ import { createServers } from '@switchmaster/core/internal/cli';
 import { createProxy, type Proxy, type ProxyOptions } from '@switchmaster/proxy';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { addConnectionOptions, readConnectionOptions } from '../../options/connection.ts';
+import type { Environment } from '../../options/environment.ts';
 import type { Context } from '../../terminal/context.ts';
 import { UsageError } from '../../terminal/errors.ts';
 import { createOutput } from '../../terminal/output.ts';
@@ -85,7 +86,7 @@ export function registerProxy(program: Command, context: Context): void {
     .option('--json', 'log one JSON object per line')
     .addHelpText('after', epilogue);
   addConnectionOptions(command).action(async (options: Options) => {
-    const deployment = await readConnectionOptions(command, context);
+    const deployment = await readConnectionOptions(command, context, refuseDatabase);
     const settings = await proxyOptions(options);
     await using resolver = createResolver({ ...deployment, switchOn: options.switchOn });
     const starting = start(resolver, settings);
@@ -98,6 +99,16 @@ export function registerProxy(program: Command, context: Context): void {
     if (!context.signal.aborted) await once(context.signal, 'abort');
     await Promise.all([proxy.close({ graceMs: options.graceMs }), pauses]);
   });
+}
+
+/** The clients of a proxy start in database 0, and would overwrite the keys there. */
+function refuseDatabase(env: Environment): void {
+  const names = ['SWITCHMASTER_DATABASE', 'REDIS_DB', 'REDIS_DATABASE', 'REDIS_SENTINEL_DB'];
+  const name = names.find((one) => Number(env[one]) > 0);
+  if (name !== undefined)
+    throw new UsageError(
+      `the proxy cannot apply ${name}. Unset it for the proxy, and select the database in each client`,
+    );
 }
 
 async function proxyOptions(options: Options): Promise<ProxyOptions> {
