@@ -43,7 +43,7 @@ test('the producer of production.md times out if it starts without Redis, and re
   await using own = await startCluster({ replicas: 1, sentinels: 1 });
   await own.stopSentinel(0);
   const example = joinFiles(await read('production'), ['queue']);
-  const lines = example.code.match(/^(import|const (producer|queue)) [^;]*;/gm) ?? [];
+  const lines: string[] = example.code.match(/^(import|const (producer|queue)) [^;]*;/gm) ?? [];
   lines.unshift("const resolver = { name: 'mymaster', sentinels: ['s1:26379'] };");
   const { exports } = await runExample(
     { ...example, code: lines.join('\n').replace('15_000', '300') },

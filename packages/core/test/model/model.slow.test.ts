@@ -69,7 +69,9 @@ describe('the model', { timeout: 240_000 }, () => {
     const pages = names.map((page) => new URL(`../../../../docs/${page}.md`, import.meta.url));
     const manual = pages.map((page) => readFileSync(page, 'utf8')).join('\n');
     // An anchor counts only if text follows it, so that deleting that text fails too.
-    const documented = new Set([...manual.matchAll(/<a id="([\w-]+)"><\/a>\S/g)].map(([, id]) => id));
+    const documented = new Set(
+      [...manual.matchAll(/<a id="([\w-]+)"><\/a>(?=(?:<a id="[\w-]+"><\/a>)*[^\s<])/g)].map(([, id]) => id),
+    );
     expect(allowed.map(({ id }) => id).filter((id) => !documented.has(id))).toEqual([]);
   });
 
