@@ -112,6 +112,9 @@ async function run(setup: Setup, steps: readonly Step[]): Promise<string[]> {
   const subject = { world, resolver, role: setup.role, oracle: new Oracle() };
   const history: string[] = [];
   for (const [change, choice, staysOpen] of [['start', 0, false] as const, ...steps]) {
+    // A lookup that is still running would lead a plain client to the stranger too.
+    if (change === 'reuse the address')
+      await world.apply('remove the name', choice).then(() => afterPolls(world));
     await world.apply(change, choice);
     history.push(`${change} (${world.target.runId}${staysOpen ? ', kept' : ''})`);
     // A writer must not depend on a poll to reach the master.

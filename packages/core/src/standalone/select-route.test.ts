@@ -45,6 +45,8 @@ it.each<[string, Master, NodeReport[], boolean]>([
 
 it.each<[string, Master, NodeReport[], boolean]>([
   ['its name leads there', configured, [master('a', 'new')], false],
+  ['its name has led there only while it was down', configured, [{ ...down('a'), runId: undefined }], true],
+  ['its name has led only to the former process', configured, [master('a')], true],
   ['a replica names it', named, [replica('b', 'a')], false],
   ['nothing leads there', configured, [master('b')], true],
 ])("isStranger(): a new process at the master's address, if %s", (_, inUse, reports, expected) => {

@@ -44,8 +44,9 @@ export function isRetired(reports: readonly NodeReport[], master: Master): boole
 
 /** Whether another process has the master's address, and neither the endpoint nor a connected replica leads to it. */
 export function isStranger(server: Target, master: Master, reports: readonly NodeReport[]): boolean {
+  // A poll can have begun while the name still led to the former process.
   const leadsThere = (one: NodeReport): boolean =>
-    sameRoute(one, master) ||
+    (sameRoute(one, master) && hasOtherRunId(one, master)) ||
     hasSameRunId(one, server) ||
     (isReplicaOf(one, master) && one.role.kind === 'replica' && one.role.linkUp);
   const isNew = sameRoute(server, master) && hasOtherRunId(server, master);
