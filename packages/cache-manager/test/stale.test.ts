@@ -138,6 +138,23 @@ describe('a crash', () => {
     expect(stored('k0')).toBeUndefined();
   });
 
+  it.each<[string, (store: SwitchmasterStore, key: string) => Promise<unknown>]>([
+    ['set()s', (store, key) => store.set(key, 'new')],
+    ['deletes', (store, key) => store.delete(key)],
+  ])('that loses more than maxKeys %s brings no old value back', async (_, invalidate) => {
+    const process = start({ journal: { maxKeys: 2 } });
+    for (const key of keys.slice(1)) await after(10, invalidate(process.store, key));
+    await crash(process, -Infinity);
+    expect(keys.filter((key) => stored(key) !== undefined)).toEqual(['k0']);
+  });
+
+  it('keeps more than maxKeys set()s if the new master provably has them', async () => {
+    const process = start({ journal: { maxKeys: 2 } });
+    for (const key of keys) await after(200, process.store.set(key, 'new'));
+    await crash(process, Infinity);
+    expect(keys.map(stored)).toEqual(keys.map(() => 'new'));
+  });
+
   it('deletes no successful set() with throwOnErrors, even after a delete of its key', async () => {
     const process = start({ throwOnErrors: true });
     await after(10, process.store.delete('k0'));

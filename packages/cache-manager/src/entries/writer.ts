@@ -155,7 +155,7 @@ export class EntryWriter {
   #recordWrite({ name, prefix, value }: Write, mark: number, reply: unknown): boolean {
     const { journal, connection, errors, memory } = this.#options;
     if (!(reply instanceof Failure)) {
-      journal.written(name, mark);
+      journal.written(name, mark, prefix);
       if (reply === deletedInstead) {
         journal.unstored(name);
         memory?.deleted(name);
@@ -191,7 +191,7 @@ export class EntryWriter {
     if (!(reply instanceof Failure)) {
       // A delete replaces the failures of earlier operations. A later one may follow a write that has stored the key again.
       const hasLaterOneFailed = this.#lastFailedMark > mark;
-      journal.deleted(toRepeat, clock.now(), hasLaterOneFailed ? mark : journal.mark, mark);
+      journal.deleted(toRepeat, clock.now(), hasLaterOneFailed ? mark : journal.mark, mark, prefix);
       return Number(reply);
     }
     for (const name of toRepeat) this.#invalidate(name, prefix, mark, 'delete');

@@ -4,7 +4,11 @@ export interface Delete {
   readonly number: number;
   /** The journal's mark at its start, if the application called it. */
   readonly start?: number | undefined;
+  /** The prefix of its namespace, if the application called it for a key. */
+  readonly prefix?: string | undefined;
 }
+
+export type Evicted = Iterable<readonly [name: string, entry: Delete]>;
 
 /**
  * Recently deleted keys. Old keys are dropped one whole Map at a time, because a Map slows down when its oldest entries
@@ -12,16 +16,19 @@ export interface Delete {
  */
 export class RecentDeletes {
   readonly #max: number;
+  readonly #onEvict: ((evicted: Evicted) => void) | undefined;
   #current = new Map<string, Delete>();
   #previous = new Map<string, Delete>();
 
   /** @param max The maximum number of keys that {@link take} returns. */
-  constructor(max: number) {
+  constructor(max: number, onEvict?: (evicted: Evicted) => void) {
     this.#max = max;
+    this.#onEvict = onEvict;
   }
 
   add(name: string, entry: Delete): void {
     if (this.#current.size === this.#max) {
+      this.#onEvict?.(this.#previous);
       this.#previous = this.#current;
       this.#current = new Map();
     }
@@ -39,7 +46,9 @@ export class RecentDeletes {
 
   /** Removes and returns those of the newest `max` keys that match. */
   take(matches: (entry: Delete) => boolean): string[] {
-    const newest = [...this.#all()].slice(-this.#max);
+    const all = [...this.#all()];
+    const newest = all.splice(-this.#max);
+    this.#onEvict?.(all);
     this.#current = new Map(newest.filter(([, entry]) => !matches(entry)));
     this.#previous = new Map();
     return newest.filter(([, entry]) => matches(entry)).map(([name]) => name);
