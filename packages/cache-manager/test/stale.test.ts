@@ -167,6 +167,40 @@ describe('a crash', () => {
     expect([process.store.state, stored('k0'), stored('k1')]).toEqual(['closed', 'new', 'new']);
   });
 
+  it.each([
+    ['*', 10_000, undefined],
+    ['k?', 10_000, undefined],
+    // The store no longer knows which keys it has written, so it deletes none.
+    ['*', 1, 'old'],
+  ])(
+    'repeats the pattern %s with throwOnErrors and maxKeys %i, except for later set()s',
+    async (glob, maxKeys, left) => {
+      const process = start({ throwOnErrors: true, journal: { maxKeys } });
+      const later = ['k0', 'k1', 'k2'];
+      await after(10, process.store.set('k3', 'earlier'));
+      await after(100, process.store.deleteByPattern(glob));
+      for (const key of later) await after(10, process.store.set(key, 'new'));
+      server.data.set('cache::k3', 'old');
+      process.client.drop();
+      server.replace(Infinity, false);
+      process.client.reconnect();
+      await after(1000);
+      expect([...later, 'k3'].map(stored)).toEqual(['new', 'new', 'new', left]);
+    },
+  );
+
+  it('keeps the set()s that overlap the repetition of a failed clear() with throwOnErrors', async () => {
+    const { store, client } = start({ throwOnErrors: true });
+    client.drop();
+    await after(1000, store.clear().catch(ignore));
+    client.reconnect();
+    while (store.state !== 'closed') await after(1);
+    const writes: Promise<boolean>[] = [];
+    for (const key of keys) await after(writes.push(store.set(key, 'new')) % 2);
+    expect(await after(1000, Promise.all(writes))).not.toContain(false);
+    expect(keys.map(stored)).toEqual(keys.map(() => 'new'));
+  });
+
   it('restarts an iterator, which yields each entry once', async () => {
     const process = start();
     const iterator = process.store.iterator();

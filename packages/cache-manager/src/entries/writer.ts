@@ -95,8 +95,9 @@ export class EntryWriter {
   }
 
   /** Resolves with `true` if the keys were deleted, and with `false` if the journal will delete them. */
-  async deleteRange(range: StaleRange): Promise<boolean> {
+  async deleteRange(keys: StaleRange): Promise<boolean> {
     const { memory, connection, errors, journal } = this.#options;
+    const range = { ...keys, start: journal.nextMark() };
     memory?.clear();
     return await connection.track(async () => {
       const failure = await this.#scanAndDelete(range);

@@ -37,21 +37,29 @@ export class RecentDeletes {
     this.#current.set(name, entry);
   }
 
+  get(name: string): Delete | undefined {
+    return this.#current.get(name) ?? this.#previous.get(name);
+  }
+
   /** Forgets the key, unless its delete started after `mark`. */
   forget(name: string, mark: number): void {
-    if (((this.#current.get(name) ?? this.#previous.get(name))?.start ?? 0) > mark) return;
+    if ((this.get(name)?.start ?? 0) > mark) return;
     this.#current.delete(name);
     this.#previous.delete(name);
   }
 
   /** Removes and returns those of the newest `max` keys that match. */
   take(matches: (entry: Delete) => boolean): string[] {
+    return this.takeEntries(matches).map(([name]) => name);
+  }
+
+  takeEntries(matches: (entry: Delete) => boolean): [name: string, entry: Delete][] {
     const all = [...this.#all()];
     const newest = all.splice(-this.#max);
     this.#onEvict?.(all);
     this.#current = new Map(newest.filter(([, entry]) => !matches(entry)));
     this.#previous = new Map();
-    return newest.filter(([, entry]) => matches(entry)).map(([name]) => name);
+    return newest.filter(([, entry]) => matches(entry));
   }
 
   /** Every key once, oldest first. */

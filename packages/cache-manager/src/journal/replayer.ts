@@ -120,7 +120,7 @@ export class Replayer {
     try {
       const { mark } = journal;
       const ranges = journal.ranges();
-      await deleteRanges(ranges, this.#options);
+      await deleteRanges(ranges, { ...this.#options, deletable: (keys) => journal.deletable(keys) });
       for (const range of ranges) journal.cleared(range, clock.now(), mark);
       this.#count += ranges.length;
     } catch {

@@ -8,6 +8,10 @@ export interface StaleRange {
   readonly prefix: string;
   readonly glob?: string | undefined;
   readonly filter?: KeyFilter | undefined;
+  /** The journal's mark at its start, if the application called it. */
+  readonly start?: number | undefined;
+  /** Whether a key has been written since then, and must not be deleted. */
+  readonly keeps?: (key: string) => boolean;
 }
 
 /** A filter has the same ID as its whole namespace, so that the journal merges the two. */
@@ -20,8 +24,14 @@ export function rangeOf(id: string): StaleRange {
   return { prefix, glob };
 }
 
+export function matcherOf(range: StaleRange): (key: string) => boolean {
+  const { keeps } = range;
+  const includes = keysOf(range);
+  return keeps ? (key) => includes(key) && !keeps(key) : includes;
+}
+
 /** The state of a tag is deleted only with its whole namespace, because the remaining entries depend on it. */
-export function matcherOf({ prefix, glob = '*', filter }: StaleRange): (key: string) => boolean {
+function keysOf({ prefix, glob = '*', filter }: StaleRange): (key: string) => boolean {
   if (filter) return (key) => key.startsWith(prefix) && filter.matches(key) && !isTagState(key);
   if (glob === '*') return (key) => key.startsWith(prefix);
   const matches = compileGlob(patternOf(prefix, glob));

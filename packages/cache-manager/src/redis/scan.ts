@@ -11,6 +11,8 @@ export interface ScanOptions {
   readonly layout: Layout;
   readonly prefixes: KeyPrefixes;
   readonly timeoutMs: number;
+  /** Selects the keys of a page to delete. It is called in the same tick as their `UNLINK`. */
+  readonly deletable?: (keys: string[]) => string[];
 }
 
 /** The batch size of `SCAN` and `UNLINK`, small enough not to block other clients. */
@@ -82,8 +84,9 @@ async function deleteWithin(
   const matchers = ranges.map(matcherOf);
   const glob = ranges.length === 1 ? ranges[0]?.glob : undefined;
   for await (const page of scan({ prefix, glob }, () => options)) {
-    const keys: string[] = [];
-    for (const key of page) if (await matchesAny(matchers, key)) keys.push(key);
+    const matching: string[] = [];
+    for (const key of page) if (await matchesAny(matchers, key)) matching.push(key);
+    const keys = options.deletable?.(matching) ?? matching;
     if (keys.length > 0) await options.queue.request(['UNLINK', ...keys], options.timeoutMs);
   }
 }
