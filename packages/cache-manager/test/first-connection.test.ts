@@ -88,6 +88,27 @@ test.each<[string, Situation, string | undefined, number]>([
   await store.disconnect();
 });
 
+test.each([
+  ['no sentinel is reachable', resolverWith('SENTINELS_UNREACHABLE', 'lost', 'lost'), 0],
+  ['the master may be failing over', resolverWith('MASTER_UNREACHABLE', 'connected'), 15],
+])(
+  'disconnect() after a failed write of a store that has never connected, if %s',
+  async (_, resolver, seconds) => {
+    useFakeClock();
+    const store = new SwitchmasterStore({ client: new Client(), resolver });
+    await Promise.all([store.delete('key'), vi.advanceTimersByTimeAsync(1000)]);
+    const startedAt = performance.now();
+    const result = store
+      .disconnect()
+      .catch((error: unknown) => [
+        (error as SwitchmasterError).code,
+        Math.floor((performance.now() - startedAt) / 1000),
+      ]);
+    await vi.advanceTimersByTimeAsync(20_000);
+    expect(await result).toEqual(['CLOSED', seconds]);
+  },
+);
+
 /** Makes each event-loop iteration of the store's timers seem to take `ms`. Returns the time that has passed. */
 function slowDown(ms: number): () => number {
   let now = 0;

@@ -36,6 +36,8 @@ export interface ProtectedConnectionOptions {
   readonly hasDiscoveryFailed: () => boolean;
   /** Whether the resolver has an error that waiting does not fix. */
   readonly hasFailedPermanently: () => boolean;
+  /** Whether the store has never connected, and every sentinel is unreachable too. There is then no failover to wait for. */
+  readonly hasReachedNothing: () => boolean;
   readonly throwsOnErrors: () => boolean;
 }
 
@@ -299,7 +301,7 @@ export class ProtectedConnection {
 
   /** Resolves with `false` if invalidations remain. */
   async #finishInvalidations(deadline: number): Promise<boolean> {
-    const { journal, hasFailedPermanently } = this.#options;
+    const { journal, hasFailedPermanently, hasReachedNothing } = this.#options;
     while (this.hasPendingInvalidations) {
       // Closing a client is no sign of a failover, so only the invalidations that have failed count.
       const isClosed =
@@ -307,7 +309,8 @@ export class ProtectedConnection {
       if (isClosed) return journal.size === 0;
       await within(Math.max(closeRetryMs, deadline - clock.now()), this.#replayNow());
       if (!this.hasPendingInvalidations) break;
-      if (clock.now() >= deadline || (!this.isAvailable && hasFailedPermanently())) return false;
+      if (clock.now() >= deadline || hasReachedNothing() || (!this.isAvailable && hasFailedPermanently()))
+        return false;
       await within(closeRetryMs);
     }
     return true;
