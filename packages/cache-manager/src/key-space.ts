@@ -41,14 +41,13 @@ export class KeySpace {
     this.#prefix = undefined;
     // The application may set a namespace right after it has created the Keyv.
     queueMicrotask(() => this.#warnIfUnset());
-    queueMicrotask(() => this.#warnIfOverwritten());
-    queueMicrotask(() => this.#checkLayout());
+    queueMicrotask(() => this.#check());
   }
 
   /** @throws SwitchmasterError `INVALID_OPTION` if the keys would lack a namespace that the application has set. */
   get prefix(): string {
     if (this.#prefix !== undefined) return this.#prefix;
-    const conflict = this.#checkLayout();
+    const conflict = this.#check();
     if (conflict) throw new SwitchmasterError('INVALID_OPTION', conflict);
     return (this.#prefix = this.#prefixOf(this.#namespace));
   }
@@ -90,21 +89,31 @@ export class KeySpace {
     return this.#options.prefixes.ofStore + this.#layout.prefixOf(namespace);
   }
 
-  #warnIfOverwritten(): void {
-    const expected = this.#expectedNamespace() ?? this.#namespace;
-    if (expected === this.#namespace || this.#options.layout !== 'keyv') return;
-    this.#warnOnce(
-      `Keyv has replaced the store's namespace '${expected}' with '${this.#namespace}', so two caches may read or clear each other's entries. ` +
-        'Give each Keyv its own store and set `namespace` on the Keyv, or use createStore({ namespace }).',
-    );
+  /** Returns why operations are refused, if they are. It also warns, because Keyv hides the store's rejections. */
+  #check(): string | undefined {
+    return this.#options.layout === 'keyv' ? this.#checkOverwritten() : this.#checkLayout();
   }
 
-  /** Returns why operations are refused, if they are. It also warns, because Keyv hides the store's rejections. */
+  /** Keyvs that add their own prefixes may share a store, because neither can read the other's entries. */
+  #checkOverwritten(): string | undefined {
+    const expected = this.#expectedNamespace() ?? this.#namespace;
+    if (expected === this.#namespace) return undefined;
+    const isRefused = expected === this.#configured || this.#keyv.isSharedWithoutPrefix;
+    const result = isRefused
+      ? 'the store refuses all operations'
+      : "two caches may clear each other's entries";
+    const message =
+      `Keyv has replaced the store's namespace '${expected}' with '${this.#namespace}', so ${result}. ` +
+      'Give each Keyv its own store and set `namespace` on the Keyv, or use createStore({ namespace }).';
+    this.#warnOnce(message);
+    return isRefused ? message : undefined;
+  }
+
   #checkLayout(): string | undefined {
     const { layout } = this.#options;
     // `keyv` is the default namespace of Keyv 5.
     const isSet = this.#firstAssigned !== undefined && !this.#isUnset && this.#namespace !== 'keyv';
-    if (layout === 'keyv' || !isSet || !this.#keyv.addsNoPrefix) return undefined;
+    if (!isSet || !this.#keyv.addsNoPrefix) return undefined;
     const conflict = `The store refuses all operations, because the namespace '${this.#namespace}' cannot be applied in the layout '${layout}'. Remove one of the two options, or use \`keyPrefix\`.`;
     this.#warnOnce(conflict);
     return conflict;

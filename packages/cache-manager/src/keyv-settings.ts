@@ -19,7 +19,8 @@ const readsNotCached =
 export class KeyvSettings {
   /** Whether a Keyv of any version uses the store. */
   hasKeyv = false;
-  isKeyv6 = false;
+  /** How many Keyvs of version 6 have taken the store. */
+  keyv6Count = 0;
   /** The first Keyv that took the store, if it is known. */
   owner: Keyv | undefined;
   readonly #options: ParsedStoreOptions;
@@ -33,6 +34,16 @@ export class KeyvSettings {
 
   get throwsOnErrors(): boolean {
     return (this.#keyv ?? this.#options).throwOnErrors;
+  }
+
+  get isKeyv6(): boolean {
+    return this.keyv6Count > 0;
+  }
+
+  /** Whether several Keyvs use the store, and one of them relies on it to keep their keys apart. */
+  get isSharedWithoutPrefix(): boolean {
+    if (this.#keyv === this.owner) return this.keyv6Count > (this.owner ? 0 : 1);
+    return this.addsNoPrefix || this.owner?.useKeyPrefix === false;
   }
 
   /** Whether the Keyv is known to leave its namespace out of the keys. */

@@ -52,12 +52,53 @@ it.each<[version: 5 | 6, StoreOptions, ofKeyvs: (string | undefined)[], result: 
     const store = open(options);
     for (const namespace of ofKeyvs) {
       const keyvOptions = { store, ...(namespace !== undefined && { namespace }) };
-      await (version === 5 ? new Keyv(keyvOptions).get('key') : new Keyv6(keyvOptions).get('key'));
+      const read = version === 5 ? new Keyv(keyvOptions).get('key') : new Keyv6(keyvOptions).get('key');
+      await Promise.allSettled([read]);
     }
     expect(store.namespace).toBe(result);
     expect(warnings.map((text) => /namespace '(\w+)' with.*its own store/.exec(text)?.[1])).toEqual(replaced);
   },
 );
+
+it.each<[string, (store: SwitchmasterStore) => unknown, StoreOptions, isRefused: boolean]>([
+  ['Keyv 5 replaces its option', (store) => new Keyv({ store }), { namespace: 'a' }, true],
+  ['Keyv 6 replaces its option', (store) => new Keyv6({ store, namespace: 'b' }), { namespace: 'a' }, true],
+  [
+    'Keyv 5 agrees with its option',
+    (store) => new Keyv({ store, namespace: 'a' }),
+    { namespace: 'a' },
+    false,
+  ],
+  [
+    'two of Keyv 6 share it',
+    (store) => ['a', 'b'].map((namespace) => new Keyv6({ store, namespace })),
+    {},
+    true,
+  ],
+  [
+    'two of Keyv 5 share it without prefixes',
+    (store) => ['a', 'b'].map((namespace) => new Keyv({ store, namespace, useKeyPrefix: false })),
+    {},
+    true,
+  ],
+  [
+    'two of Keyv 5 share it with prefixes',
+    (store) => ['a', 'b'].map((namespace) => new Keyv({ store, namespace })),
+    {},
+    false,
+  ],
+  [
+    'Keyv 6 changes its own namespace',
+    (store) => (new Keyv6({ store, namespace: 'a' }).namespace = 'b'),
+    {},
+    false,
+  ],
+])('refuses operations only if caches could mix: %s', async (_, take, options, isRefused) => {
+  const store = open(options);
+  take(store);
+  const code = await store.has('key').catch((error: unknown) => (error as { code: string }).code);
+  expect(code).toBe(isRefused && 'INVALID_OPTION');
+});
 
 it('lets a Keyv change its own namespace, as Nest does', async () => {
   const keyvs = [

@@ -10,11 +10,15 @@ import { clientKinds, longTimeouts, type TestClient } from './clients.ts';
 
 const { afterAll, beforeAll, describe, vi } = vitest;
 
-/** The published suite is written for Keyv 5. One of its tests expects a boolean where Keyv 6 returns an array. */
+/**
+ * The published suite is written for Keyv 5. One of its tests expects a boolean where Keyv 6 returns an array. Another
+ * shares a store between two namespaces, which the store refuses, because Keyv 6 adds no prefix of its own.
+ */
+const onlyForKeyv5 = /nonexistent keys resolves to false|doesn't yield values from other namespaces/;
 const forKeyv6 = {
   ...vitest,
   it: (title: string, ...rest: [() => void]) => {
-    if (title !== '.deleteMany([keys]) with nonexistent keys resolves to false') vitest.it(title, ...rest);
+    if (!onlyForKeyv5.test(title)) vitest.it(title, ...rest);
   },
 } as typeof vitest;
 
