@@ -161,3 +161,22 @@ it('an address with only replicas is searched once, and then their master is use
 
   expect(service.connections() - before).toBeLessThan(32);
 });
+
+it('a reader endpoint is used again once it has moved on from a promoted replica', async () => {
+  let next = 1;
+  await using service = await startService(-1, () => next);
+  await using master = await startFakeNode({ host: loopback });
+  for (const node of service.nodes) node.master = addressOnly(master);
+  const { resolver } = service;
+  await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(master)));
+  for (const role of ['master', 'replica'] as const)
+    (await resolver.connect({ role, ...within(20_000) })).on('error', () => {});
+
+  at(service.nodes, 1).role = 'master';
+  await eventually(() => expect(resolver.topology.unfit).toEqual([service.address]));
+  next = 2;
+
+  await eventually(() => expect(resolver.topology.replicas).toMatchObject([{ healthy: true }]));
+  const reader = await resolver.connect({ role: 'replica', ...within(20_000) });
+  expect(reader.remotePort).toBe(service.address.port);
+});
