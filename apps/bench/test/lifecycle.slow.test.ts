@@ -154,7 +154,7 @@ const rows: readonly Row[] = [
       'ioredis without resending': inDoubt,
       'node-redis': inDoubt,
       GLIDE: inDoubt,
-      store: 'not stored, ran 0 times',
+      store: 'TIMED_OUT, ran 0 times',
     },
   },
   { title: 'after a freeze in which the master changed', act: afterFreeze(failOver), replicas: 1 },
