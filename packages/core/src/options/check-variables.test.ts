@@ -44,6 +44,8 @@ it.each([
     'REDIS_SENTINEL_USERNAME',
   ],
   ['DATABASE=2 HOST=r1', 'Set REDIS_DB'],
+  ['DB_INDEX=2 HOST=r1', 'Set REDIS_DB'],
+  ['CA_CERT=ca.pem HOST=r1', 'SWITCHMASTER_NODE_CA'],
   ['DATABASE=2 HOST=r1 DB=3', 'Set REDIS_DB'],
   ['SENTINEL_DB=3 SENTINELS=s1', 'Set REDIS_DB'],
   ['DB=2 URL=redis+sentinel://s1/m/3', 'The URL in REDIS_URL has another database'],

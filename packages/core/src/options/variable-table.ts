@@ -54,7 +54,7 @@ export const variableTable: readonly VariableRow[] = [
   [tlsSwitch, 'refuse', 'Set REDIS_TLS=1 instead', (text, { node }) => isOff(text) || node.tls],
   [/^REDIS_(SCHEME|PROTOCOL)$/, 'refuse', 'Set REDIS_TLS=1 instead', (text, { node }) => !/^(tls|ssl|rediss|valkeys)\b/i.test(text) || node.tls],
   [sentinelTlsSwitch, 'refuse', 'Set REDIS_SENTINEL_TLS=1 instead', (text, a) => isOff(text) || !a.usesSentinel || a.sentinel.tls],
-  [/^REDIS_(TLS|SSL)_CA(_CERTS?)?(_FILE|_PATH)?$/, 'refuse', tlsFileAdvice('CA'), hasTlsFile('ca')],
+  [/^REDIS_((TLS|SSL)_CA(_CERTS?)?|CA_CERTS?)(_FILE|_PATH)?$/, 'refuse', tlsFileAdvice('CA'), hasTlsFile('ca')],
   [/^REDIS_(TLS|SSL)_CERT(_FILE|_PATH)?$/, 'refuse', tlsFileAdvice('CERT'), hasTlsFile('cert')],
   [/^REDIS_(TLS|SSL)_KEY(_FILE|_PATH)?$/, 'refuse', tlsFileAdvice('KEY'), hasTlsFile('key')],
   [tlsTexts.map((key) => `node.${key}` as const), 'warn', 'TLS is turned off for the nodes', (_, a) => a.settings.node.tls !== false],
@@ -70,7 +70,7 @@ export const variableTable: readonly VariableRow[] = [
   [['sentinel.passwordFile', 'sentinel.password'], 'refuse', 'It would replace the sentinel username in $SOURCE too. Set REDIS_SENTINEL_USERNAME as well', (_, a) => keepsUrlUser(a, 'sentinel')],
 
   // The database. Bitnami's images set REDIS_DATABASE=redis, which names none.
-  [/^REDIS_DATABASE$/, 'refuse', useRedisDb, (text, a) => isDatabaseApplied(Number(text) || 0, a.database)],
+  [/^REDIS_(DATABASE|DB_(INDEX|NUMBER))$/, 'refuse', useRedisDb, (text, a) => isDatabaseApplied(Number(text) || 0, a.database)],
   [/^REDIS_SENTINEL_DB$/, 'refuse', useRedisDb, (text, a) => !a.usesSentinel || isDatabaseApplied(Number(text), a.database)],
   [['database'], 'refuse', 'The URL in $SOURCE has another database. Set it in one place', (text, a) => isDatabaseApplied(Number(text), a.database)],
 

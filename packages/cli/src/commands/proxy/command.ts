@@ -103,8 +103,8 @@ export function registerProxy(program: Command, context: Context): void {
 
 /** The clients of a proxy start in database 0, and would overwrite the keys there. */
 function refuseDatabase(env: Environment): void {
-  const names = ['SWITCHMASTER_DATABASE', 'REDIS_DB', 'REDIS_DATABASE', 'REDIS_SENTINEL_DB'];
-  const name = names.find((one) => Number(env[one]) > 0);
+  const names = /^(SWITCHMASTER_DATABASE|REDIS_(DATABASE|SENTINEL_DB|DB(_INDEX|_NUMBER)?))$/;
+  const name = Object.keys(env).find((one) => names.test(one) && Number(env[one]) > 0);
   if (name !== undefined)
     throw new UsageError(
       `the proxy cannot apply ${name}. Unset it for the proxy, and select the database in each client`,
