@@ -11,7 +11,6 @@ const calls: Readonly<Record<string, readonly string[]>> = {
     'createResolver({ nodes, $ })',
     ...['node', 'sentinel', 'hold', 'guard'].map((name) => `createResolver({ sentinels, ${name}: { $ } })`),
     'createSentinelSet({ sentinels, $ })',
-    'createServers({ sentinels, $ })',
     'createFailoverStream(value, { $ })',
     'createClientFactory(value, { $ })',
   ],
