@@ -1,6 +1,6 @@
-// Runs docs/nestjs-example.md with its own variables, on servers with TLS and passwords.
+// Runs docs/nestjs-example.md with its own variables, on servers with TLS and the users of docs/production.md.
 import { once } from 'node:events';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
@@ -21,24 +21,28 @@ import { getRedisToken } from '../src/index.ts';
 import { examples, loadApplication, page, runFile, type ExampleApplication } from './example-page.ts';
 
 const variables = parseEnv(/^```ini\n([^]*?)^```$/m.exec(page)?.[1] ?? '');
+const production = await readFile(new URL('../../../docs/production.md', import.meta.url), 'utf8');
+const [nodeUser = '', sentinelUser = ''] = production.match(/^user app .*/gm) ?? [];
 const tls = selfSignedCertificate();
 const secured: ClusterOptions = {
   tls,
-  nodePassword: variables['REDIS_PASSWORD'],
-  sentinelPassword: variables['REDIS_SENTINEL_PASSWORD'],
+  nodePassword: 'admin-secret',
+  sentinelPassword: 'sentinel-admin-secret',
+  nodeUsers: [nodeUser],
+  sentinelUsers: [sentinelUser],
 };
 const inAnyModule = { strict: false };
 
 let folder: string;
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'switchmaster-example-'));
-  await writeFile(join(folder, 'ca.pem'), tls.ca);
+  await writeFile(join(folder, 'ca.crt'), tls.ca);
 });
 afterAll(() => rm(folder, { recursive: true }));
 
 beforeEach(() => {
   for (const [name, value] of Object.entries(variables))
-    vi.stubEnv(name, value?.replace('/etc/redis', folder));
+    vi.stubEnv(name, value?.replace('/etc/redis/tls', folder));
   // No test may connect to the page's host names.
   vi.stubEnv('REDIS_SENTINELS', undefined);
 });
