@@ -18,7 +18,7 @@ import { ofGlide, ofIoredis } from '@switchmaster/testing/differential';
 import { createGlideClient } from '@switchmaster/valkey-glide';
 import * as glide from '@valkey/valkey-glide';
 import { Redis } from 'ioredis';
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 
 glide.Logger.init('off');
 
@@ -106,6 +106,9 @@ function recordSwitches(): Disposable & { readonly reasons: ReadonlySet<string> 
   return { reasons, [Symbol.dispose]: () => void unsubscribe('switchmaster:switch', record) };
 }
 
+// After a stall, the store can time out. That fails the attempt as an error, and the test is retried.
+beforeEach(() => allowWarning(waitingWarning, /^The cache is unavailable/));
+
 async function failOver(options: ClusterOptions): Promise<void> {
   await using cluster = await startCluster({ downAfterMs: 30_000, ...options });
   const { name, sentinels } = cluster;
@@ -156,7 +159,6 @@ test('by default, a planned failover fails no command and drops no message', { t
 
 // The only replica is the old master, which the sentinels demote after about ten seconds.
 test.skipIf(isShortRun)('the same holds if the new master waits for a replica', { timeout }, () => {
-  allowWarning(waitingWarning);
   return expect(
     retryOnStall(() => failOver({ replicas: 1, nodeConfig: { 'min-replicas-to-write': '1' } })),
   ).resolves.toBeUndefined();
