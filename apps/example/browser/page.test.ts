@@ -50,7 +50,9 @@ test('there is no downtime before the first fault', async () => {
 test('the page explains the product, the diagram, the phases and each column', async () => {
   const { page } = session;
   expect(await page.locator('#intro').innerText()).toMatch(/^switchmaster keeps .* for about a second/);
-  expect(await page.locator('#topology + .caption').innerText()).toMatch(/S1 .* sentinels.* epoch .*: a version number/);
+  expect(await page.locator('#topology + .caption').innerText()).toMatch(
+    /S1 .* sentinels.* epoch .*: a version number/,
+  );
   expect(await page.locator('#phases figcaption').innerText()).toContain('Phases of the failover');
   expect(await page.locator('#phases small:visible').count()).toBe(7);
   const [, ...headings] = await page.locator('#lanes thead th').allInnerTexts();

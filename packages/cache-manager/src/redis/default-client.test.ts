@@ -34,7 +34,12 @@ describe('createDefaultClient()', () => {
   });
 
   it('names the packages to install if both are missing', async () => {
-    vi.doMock('@switchmaster/ioredis', () => ({ createRedis: notInstalled }));
+    const createRedis = (): never => {
+      throw new Error('createRedis() could not load ioredis.', {
+        cause: new Error("Cannot find module 'ioredis'"),
+      });
+    };
+    vi.doMock('@switchmaster/ioredis', () => ({ createRedis }));
     vi.doMock('@switchmaster/node-redis', () => ({ createClient: notInstalled }));
     await expect(createDefaultClient(resolver)).rejects.toMatchObject({
       code: 'INVALID_OPTION',

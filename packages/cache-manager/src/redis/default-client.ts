@@ -28,11 +28,17 @@ export async function createDefaultClient(resolver: Resolver): Promise<Connectio
   } catch (error) {
     reasons.push(error);
   }
-  const failures = reasons.map(String).filter((reason) => !notInstalled.test(reason));
+  const failures = reasons.map(describe).filter((reason) => !notInstalled.test(reason));
   const message =
     failures.length > 0
       ? `createStore() could not load its Redis client library. Fix this error, or set the \`client\` option: ${failures.join('; ')}`
       : 'createStore() found no Redis client library. Run `npm install @switchmaster/node-redis redis` or ' +
         '`npm install @switchmaster/ioredis ioredis`, or set the `client` option.';
   throw new SwitchmasterError('INVALID_OPTION', message, { cause: new AggregateError(reasons) });
+}
+
+/** Includes the cause, in which `createRedis()` has the reason why ioredis did not load. */
+function describe(error: unknown): string {
+  const cause = error instanceof Error ? error.cause : undefined;
+  return cause instanceof Error ? `${String(error)} (${cause.message})` : String(error);
 }
