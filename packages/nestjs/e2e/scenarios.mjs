@@ -59,7 +59,7 @@ async function during(cluster, application, fault) {
   return load;
 }
 
-/** Resolves when every route waitUntilHealthy again. */
+/** Resolves when every route works again. */
 async function waitUntilHealthy(application) {
   const check = async () => {
     assert.equal((await application.request('POST', '/counter')).status, 201);

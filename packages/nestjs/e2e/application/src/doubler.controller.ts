@@ -10,7 +10,7 @@ export class DoublerController {
 
   @Get(':number')
   request(@Param('number') number: string): Observable<number> {
-    return this.doubler.send<number>('double', Number(number)).pipe(timeout(1000));
+    return this.doubler.send<number>('double', Number(number)).pipe(timeout(3000));
   }
 
   @MessagePattern('double')
