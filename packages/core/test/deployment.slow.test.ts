@@ -216,7 +216,8 @@ it('replica connections go to replicas that are in sync, also after a failover',
 it('writes wait until a new master has the replicas that it requires', () =>
   retryOnStall(
     async () => {
-      await using cluster = await startCluster({ nodeConfig: { 'min-replicas-to-write': '1' } });
+      // A second replica could follow the new master before the announcement, which needs no hold.
+      await using cluster = await startCluster({ replicas: 1, nodeConfig: { 'min-replicas-to-write': '1' } });
       await using resolver = resolverOf(cluster);
       const { calls } = new Recorder(resolver);
       const old = await cluster.master();
@@ -224,7 +225,7 @@ it('writes wait until a new master has the replicas that it requires', () =>
       await cluster.failover();
       await eventually(() => expect(calls).toContain('hold few-replicas'));
       // `write()` throws if the write is rejected.
-      const master = await write(resolver, 'after');
+      const [master] = await Promise.all([write(resolver, 'after'), cluster.settled()]);
       expect(master).not.toBe(old.address);
       expect(calls).toEqual([
         'hold failover',

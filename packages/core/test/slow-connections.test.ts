@@ -323,11 +323,14 @@ describe('behind a load balancer', () => {
     await setTimeout(10 * quick.commandTimeoutMs);
     expect((await open(quick)).outlastsTimeout).toBe(true);
     node.resume();
-    // On a busy machine, a handshake can count as slow.
-    await eventually(async () => {
-      (await works(open, balanced)).destroy();
-      expect((await open(quick)).outlastsTimeout).toBe(false);
-    });
+    // On a busy machine, a handshake can count as slow, and the server then does so for 2 s.
+    await eventually(
+      async () => {
+        (await works(open, balanced)).destroy();
+        expect((await open(quick)).outlastsTimeout).toBe(false);
+      },
+      { intervalMs: 2100, timeoutMs: 45_000 },
+    );
   });
 
   it('a quick handshake does not prove that the server behind it is alive', async () => {
