@@ -283,14 +283,17 @@ describe.each(libraries.slice(0, 2))('%s: tracing', (_, client) => {
       const old = await cluster.master();
       await cluster.failover();
       const second = await cluster.masterAfter(old);
-      await redis.get('key');
+      // A command is traced when it is queued, which can be before the client has moved.
+      await eventually(async () => {
+        await redis.get('key');
+        expect(seen).toContainEqual(['get', second.port]);
+      });
       expect(seen).toEqual(
         expect.arrayContaining([
           ['connect', first.port],
           ['get', first.port],
         ]),
       );
-      expect(seen).toContainEqual(['get', second.port]);
     } finally {
       for (const channel of channels) diagnostics.unsubscribe(channel, record);
     }
