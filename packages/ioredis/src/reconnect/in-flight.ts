@@ -79,7 +79,9 @@ export function settleInFlight(client: Client): void {
  */
 export function markAborted(client: Client): void {
   const items = client.commandQueue.toArray() as QueuedCommand[];
-  if (!items[0]?.command.pipelineIndex || resendModeOf(client.options) === 'all') return;
+  // An unsupported version may lack `command`, and must still be able to close.
+  const first: Partial<QueuedCommand> | undefined = items[0];
+  if (!first?.command?.pipelineIndex || resendModeOf(client.options) === 'all') return;
   const { unsent = items.length } = client.stream as Partial<FailoverStream>;
   for (const { command } of sentPart(items, unsent)) markPossiblyRun(command);
 }
