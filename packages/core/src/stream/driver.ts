@@ -129,6 +129,16 @@ export class Driver implements SocketOwner {
     if (hasMore || this.engine.state !== state) this.#wakeSoon();
   }
 
+  /** Sends every queued command now. The exit may have interrupted a delivery, whose remaining effects must not delay that. */
+  flushAtExit(): void {
+    if (this.#isHandling) return;
+    this.#handle({ type: 'exit' });
+    for (const effect of this.#effects.takeAll()) {
+      if (isForClient(effect)) this.#effects.push(effect);
+      else this.#performOnServer(effect);
+    }
+  }
+
   /** Stops or resumes reading from the servers. */
   setPaused(isPaused: boolean): void {
     if (isPaused === this.#isPaused) return;

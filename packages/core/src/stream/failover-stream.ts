@@ -13,6 +13,7 @@ import type { Credentials } from '../auth/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
 import { Driver } from './driver.ts';
 import { parseStreamOptions, type AdapterStreamOptions, type FailoverStreamOptions } from './options.ts';
+import { onProcessExit } from './process-exit.ts';
 import { SocketLike, unfinished } from './socket-like.ts';
 import type { FailoverStream } from './types.ts';
 import { warnIfNotConnected, warnOfWait, watchMaster } from './wait-warning.ts';
@@ -52,6 +53,8 @@ class EngineStream extends SocketLike implements FailoverStream {
   readonly #callbacks = new WriteCallbacks(() => this.#progress);
   readonly #cancelWarning: (() => void) | undefined;
   readonly #stopWatching: (() => void) | undefined;
+  readonly #cancelExitFlush: () => void;
+  #isExiting = false;
   #prefersMaster = false;
   #needsDrain = false;
   #wasHeld: boolean | undefined;
@@ -70,6 +73,10 @@ class EngineStream extends SocketLike implements FailoverStream {
       onIdle: () => this.#emitStateChanges(),
     };
     this.#driver = new Driver(resolver, { ...options, previous: undefined }, parsed, client, previous);
+    this.#cancelExitFlush = onProcessExit(() => {
+      this.#isExiting = true;
+      this.#writes.writeThrough();
+    });
     const isSilent =
       !options.failFast &&
       [options.onWaiting, options.connectTimeoutMs, options.masterTimeoutMs].every(
@@ -220,6 +227,7 @@ class EngineStream extends SocketLike implements FailoverStream {
     this.stopTimeout();
     this.#cancelWarning?.();
     this.#stopWatching?.();
+    this.#cancelExitFlush();
     this.#enqueue();
     this.#driver.dispatch({ type: 'destroy' });
     callback(error);
@@ -227,6 +235,7 @@ class EngineStream extends SocketLike implements FailoverStream {
 
   #flush(): void {
     this.#enqueue();
+    if (this.#isExiting) return this.#driver.flushAtExit();
     this.#driver.flush();
     this.#callbacks.check();
     if (this.#needsDrain) nextTick(() => this.#emitStateChanges());
@@ -323,8 +332,9 @@ class EngineStream extends SocketLike implements FailoverStream {
 
   /** Like a socket, the stream emits `error` for a reset, and only `end` for an orderly close. */
   #closed(error: Error | undefined, isLoss: boolean): void {
-    // A stream with unread replies is not destroyed, and the resolver must not retain it.
+    // A stream with unread replies is not destroyed, and nothing must retain it.
     this.#stopWatching?.();
+    this.#cancelExitFlush();
     if (isLoss) this.lostBy = error;
     const reported = isLoss ? (error?.cause as Error | undefined) : error;
     Reflect.set(this, 'writable', false);

@@ -14,6 +14,7 @@ export class WriteBuffer {
   readonly #flush: () => void;
   readonly #alwaysWaits: boolean;
   readonly #chunks = new ByteRanges();
+  #maxLength = maxLength;
   #text = '';
   #corks = 0;
   #isScheduled = false;
@@ -40,7 +41,7 @@ export class WriteBuffer {
       this.#encodeText().add(
         Buffer.isBuffer(chunk) ? chunk : Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length),
       );
-    if (this.length >= maxLength) return this.#flush();
+    if (this.length >= this.#maxLength) return this.#flush();
     if (this.#corks > 0) return;
     const isAlone = ++this.#writesSinceReply === 1 && !this.#expectsMore && !this.#isScheduled;
     // When a promotion is imminent, wait for the end of the tick. Otherwise an event-loop stall later in this tick
@@ -48,6 +49,12 @@ export class WriteBuffer {
     const isDue = this.length >= flushLength || (isAlone && !isPromotionExpected());
     if (isDue && !this.#alwaysWaits) this.#flush();
     else this.#schedule();
+  }
+
+  /** Flushes now, and after every further write. */
+  writeThrough(): void {
+    this.#maxLength = 0;
+    this.#flush();
   }
 
   cork(): void {

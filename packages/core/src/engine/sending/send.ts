@@ -22,7 +22,7 @@ export function sendQueued(engine: Engine): void {
   if (hasSent && engine.requests.bytes > 0) engine.effects.push({ type: 'continue' });
 }
 
-/** Sends all requests regardless of flow control, before the connection is half-closed. */
+/** Sends all requests regardless of flow control, before the connection is half-closed or the process exits. */
 export function sendAll(engine: Engine, connection: Connection): void {
   while (acceptsCommands(engine, connection) && sendBatch(engine, connection, maxBatch.commands, undefined));
 }
