@@ -101,6 +101,12 @@ describe.each(libraries)('%s: a write in doubt', (_, client) => {
     expect(await replies).toMatchObject([[null, 1], [{ code: 'IN_DOUBT' }]]);
   });
 
+  test('is not seen by the resend of an earlier read', async () => {
+    const redis = created();
+    const outcomes = await loseReplies(redis, () => [redis.get('a'), redis.set('a', 'new'), redis.get('a')]);
+    expect(outcomes).toEqual(['IN_DOUBT', 'OK', 'new']);
+  });
+
   test('is not undone by the resend of an earlier SET', async () => {
     const redis = created();
     expect(await loseReplies(redis, () => [redis.set('n', 5), redis.decr('n')])).toEqual([
@@ -115,9 +121,13 @@ test('when a frozen master is replaced, only the harmless commands are resent', 
   const own = await startTestCluster();
   const shared = resolverOf(own);
   const clients = libraries.map(([, client]) => track(createRedis(shared, { client })));
-  await Promise.all(clients.map((redis) => redis.ping()));
+  const others = clients.map((redis) => track(redis.duplicate()));
+  await Promise.all([...clients, ...others].map((redis) => redis.ping()));
   const old = await own.master();
   await own.freeze(old);
+  const readThenWrite = others.map((redis) =>
+    outcomesOf([redis.get('other'), redis.get('b'), redis.set('b', 1)]),
+  );
   const outcomes = clients.map((redis) =>
     outcomesOf([
       redis.get('other'),
@@ -132,6 +142,7 @@ test('when a frozen master is replaced, only the harmless commands are resent', 
   );
   for (const one of await Promise.all(outcomes))
     expect(one).toEqual([null, 'IN_DOUBT', 'IN_DOUBT', 'IN_DOUBT', 'IN_DOUBT', 'OK', null, 0]);
+  for (const one of await Promise.all(readThenWrite)) expect(one).toEqual([null, 'IN_DOUBT', 'OK']);
 });
 
 describe.each(libraries)('%s: a command that times out', (_, client) => {

@@ -4,8 +4,9 @@ import { commandInfo } from './table.ts';
 type Args = readonly unknown[];
 
 const always = (): boolean => true;
+// Not `KEEPTTL`: if the key has expired meanwhile, the resend would create it without a TTL.
 const hasOnlyExpiry = (args: Args): boolean =>
-  args.slice(2).every((arg) => /^(?:ex|px|exat|pxat|keepttl|\d+)$/i.test(String(arg)));
+  args.slice(2).every((arg) => /^(?:ex|px|exat|pxat|\d+)$/i.test(String(arg)));
 const keepsKey = (args: Args): boolean => args.length === 2 && Number(args[1]) > 0;
 
 /** The writes whose effect and reply are the same the second time. `DEL` and `HSET` reply with another count. */

@@ -88,8 +88,8 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    */
   readonly isResendable?: ((commandName: string, args: () => readonly string[]) => boolean) | undefined;
   /**
-   * For adapters. Whether `isResendable` refuses a command that precedes a rejected write to one of its keys. Otherwise
-   * every read that precedes a rejected write is rejected too.
+   * For adapters. Whether `isResendable` refuses a command that precedes a rejected write to one of its keys, and a
+   * read that precedes any write to them. Otherwise every read that precedes a rejected write is rejected too.
    */
   readonly comparesKeys?: boolean | undefined;
   /**

@@ -132,7 +132,11 @@ test.each<[steps: string, comparesKeys: boolean, actions: string]>([
   ['GET a, GET b, INCR b', true, 'resend reject reject'],
   ['GET a, GET b, INCR b', false, 'reject reject reject'],
   ['GET a, SET a 1 => +OK!, INCR b', true, 'reject deliver reject'],
-])('reads before a rejected write: %s, with comparesKeys %s', (steps, comparesKeys, actions) => {
+  ['GET a, GET b, SET c 1, GET b', true, 'resend reject resend resend'],
+  ['GET b => $1|1, SET c 1', true, 'deliver resend'],
+  ['SET c 1 => +OK, GET a => $1|1, SET c 2', true, 'resend resend resend'],
+  ['GET b, SET c 1', false, 'resend resend'],
+])('reads before a write in doubt: %s, with comparesKeys %s', (steps, comparesKeys, actions) => {
   const outcomes = outcomesOf(parse(steps), crash);
   const planned = actionsFor(outcomes, ({ request }) => argsOf(request)[1] !== 'b', comparesKeys);
   expect(planned.map(({ action }) => action).join(' ')).toBe(actions);

@@ -5,7 +5,12 @@ import { harmfulResends } from './harmful-resends.ts';
 
 test.each([
   ['get a, set b 1, incr c, publish c m', 'get a, set b 1, publish c m'],
-  ['incr a, get a, set a 1', 'get a, set a 1'],
+  ['incr a, set a 1, get a', 'set a 1, get a'],
+  ['get a, get b, set a 1, set a 2', 'get b, set a 1, set a 2'],
+  ['mget a b, setex b 60 1', 'setex b 60 1'],
+  ['scan 0, set a 1', 'set a 1'],
+  ['expire a 60, set a 1', 'set a 1'],
+  ['hmset a f 1, expire a 60', 'hmset a f 1, expire a 60'],
   ['get a, set a 1, incr a', ''],
   ['get a, mset a 1 b 1, incr b', ''],
   ['set a 1, rename a b', ''],

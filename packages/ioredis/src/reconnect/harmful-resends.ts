@@ -1,7 +1,7 @@
 import { commandInfo, isHarmlessToResend } from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
 
-/** What the commands that are not resent may have changed. */
+/** What some commands may have changed. */
 interface Changes {
   readonly keys: Set<string>;
   /** Whether one of them names no key, like `FLUSHDB`. */
@@ -14,28 +14,41 @@ interface Changes {
  * Of the commands that may have run, in their order, returns those that must not be resent:
  * - a command that is not harmless to resend;
  * - every command of a transaction, with its `WATCH`;
- * - a command that precedes such a write to one of its keys, because its resend would follow that write.
+ * - a command that precedes such a write to one of its keys, because its resend would follow that write;
+ * - a read that precedes any write to one of its keys, because its reply could show that write.
  */
 export function harmfulResends(commands: readonly Command[]): Set<Command> {
   const harmful = new Set<Command>();
-  const later: Changes = { keys: new Set(), hasUnknownKeys: false, hasExec: false };
+  const later = { all: noChanges(), rejected: noChanges() };
   let isInTransaction = false;
   for (const command of commands.toReversed()) {
     const { kind } = commandInfo(command.name);
     if (kind === 'exec' || kind === 'discard') isInTransaction = true;
-    if (isInTransaction || !isHarmlessToResend(command.name, command.args) || isOvertaken(command, later)) {
+    const changes = readsData(command) ? later.all : later.rejected;
+    if (isInTransaction || !isHarmlessToResend(command.name, command.args) || isOvertaken(command, changes)) {
       harmful.add(command);
-      record(command, later);
+      record(command, later.rejected);
     }
+    record(command, later.all);
     if (kind === 'multi') isInTransaction = false;
   }
   return harmful;
 }
 
-function isOvertaken(command: Command, later: Changes): boolean {
+function noChanges(): Changes {
+  return { keys: new Set(), hasUnknownKeys: false, hasExec: false };
+}
+
+/** Whether the reply depends on the data. That of `EXPIRE` says whether the key exists. */
+function readsData(command: Command): boolean {
   const { kind, effect, name } = commandInfo(command.name);
+  return effect === 'read' || kind === 'scan' || /^(?:xread|p?expire)$/.test(name);
+}
+
+function isOvertaken(command: Command, later: Changes): boolean {
+  const { kind, effect } = commandInfo(command.name);
   if (kind === 'watch') return later.hasExec;
-  if (effect !== 'read' && effect !== 'write' && kind !== 'scan' && name !== 'xread') return false;
+  if (effect !== 'write' && !readsData(command)) return false;
   const keys = keysOf(command);
   return (
     later.hasUnknownKeys || (keys.length > 0 ? keys.some((key) => later.keys.has(key)) : later.keys.size > 0)

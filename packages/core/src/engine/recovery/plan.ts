@@ -87,7 +87,7 @@ export function outcomesOf(exchanges: readonly Exchange[], evidence: Evidence): 
 
 /**
  * `mayRepeat` is the client's retry policy: whether it accepts that a command runs twice. With `comparesKeys`, the policy
- * also refuses a command that precedes a rejected write to one of its keys.
+ * also refuses a command that precedes a rejected write to one of its keys, and a read that precedes any write to them.
  */
 export function actionsFor(
   assessed: readonly Assessed[],
@@ -106,10 +106,20 @@ export function actionsFor(
   const lastAnswered = assessed.findLastIndex(({ exchange }) => exchange.reply !== undefined);
   const isUnaffected = (exchange: Exchange, at: number): boolean =>
     comparesKeys && at > lastAnswered && mayRepeat(exchange);
+  const lastInDoubt = assessed.findLastIndex(
+    ({ exchange, outcome }) => outcome === 'may-have-run' && mayHaveWritten(exchange),
+  );
+  const isOvertaken = (exchange: Exchange, at: number): boolean => {
+    if (at < lastChange) return !isUnaffected(exchange, at);
+    // A write in doubt may be in effect already, even if it is resent.
+    return (
+      comparesKeys && at < lastInDoubt && exchange.sent.command.effect !== 'write' && !mayRepeat(exchange)
+    );
+  };
   const actionInOrder = ({ exchange, outcome, action }: Planned, at: number): Action => {
     if (outcome === 'may-have-run' || (outcome === 'has-run' && hasSideEffect(exchange))) return action;
     // A resend would come after a later write that stays in effect, and give an answer that no server could have given.
-    if (at < lastChange && dependsOnData(exchange) && !isUnaffected(exchange, at))
+    if (dependsOnData(exchange) && isOvertaken(exchange, at))
       return exchange.reply?.isComplete && at < firstUnproven ? 'deliver' : 'reject';
     // The reply may depend on an earlier command that the next server does not have.
     return at > firstUnsettled ? 'resend' : action;
