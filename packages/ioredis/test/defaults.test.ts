@@ -19,6 +19,8 @@ beforeAll(async () => {
 beforeEach(async () => void (await master.command('FLUSHALL')));
 afterAll(() => resolver.close().then(() => cluster.stop()));
 
+const namesOption: unknown = expect.stringContaining('`autoResendUnfulfilledCommands: true`');
+
 /** The reply to each call, or the code of its error. */
 function outcomesOf(calls: readonly Promise<unknown>[]): Promise<unknown[]> {
   const codeOf = (error: unknown): string => (error as { code?: string }).code ?? (error as Error).message;
@@ -39,10 +41,11 @@ async function loseReplies(redis: Redis, send: () => Promise<unknown>[]): Promis
 describe.each(libraries)('%s: a write in doubt', (_, client) => {
   const on = { autoResendUnfulfilledCommands: true };
   const off = { autoResendUnfulfilledCommands: false };
+  const unset = { autoResendUnfulfilledCommands: undefined };
   const forever = { maxRetriesPerRequest: null };
   const created = (options: object = {}): Redis => track(createRedis(resolver, { client, ...options }));
-  const spread = (before: object = {}, after: object = {}): Redis =>
-    track(new client({ ...before, ...sentinelConnection(resolver), ...after }));
+  const spread = (options: object = {}): Redis =>
+    track(new client({ ...options, ...sentinelConnection(resolver) }));
   const expected = {
     harmless: ['IN_DOUBT', 'OK', null, 0],
     all: [2, 'OK', null, 0],
@@ -52,21 +55,20 @@ describe.each(libraries)('%s: a write in doubt', (_, client) => {
   test.each<[string, () => Redis, keyof typeof expected]>([
     ['createRedis()', created, 'harmless'],
     ['its duplicate', () => track(created().duplicate()), 'harmless'],
-    ['an undefined option', () => created({ autoResendUnfulfilledCommands: undefined }), 'harmless'],
-    ['sentinelConnection()', spread, 'harmless'],
-    ['a copy of its options', () => track(new client({ ...spread().options } as object)), 'harmless'],
+    ['an undefined option', () => created(unset), 'harmless'],
+    ['a copy of its options', () => track(new client({ ...created().options } as object)), 'harmless'],
     [
       'a duplicate with a retry limit',
       () => track(created(forever).duplicate({ maxRetriesPerRequest: 5 })),
       'harmless',
     ],
     ['resending on', () => created(on), 'all'],
-    ['resending on, before sentinelConnection()', () => spread(on), 'all'],
-    ['resending on, after it', () => spread({}, on), 'all'],
-    ['resending on, after a leftover option', () => spread({ sentinelReconnectStrategy: null }, on), 'all'],
-    ['resending on in a duplicate', () => track(spread().duplicate(on)), 'all'],
-    ['no retry limit', () => spread({}, forever), 'all'],
-    ['no retry limit, and resending off', () => spread(off, forever), 'none'],
+    ['resending on in a duplicate', () => track(created().duplicate(on)), 'all'],
+    ['no retry limit', () => created(forever), 'all'],
+    ['no retry limit, and resending off', () => created({ ...off, ...forever }), 'none'],
+    ['sentinelConnection()', spread, 'all'],
+    ['a duplicate of its client', () => track(spread().duplicate()), 'all'],
+    ['resending off, before sentinelConnection()', () => spread(off), 'none'],
   ])('with %s', async (__, create, mode) => {
     const redis = create();
     const send = (): Promise<unknown>[] => [
@@ -77,6 +79,11 @@ describe.each(libraries)('%s: a write in doubt', (_, client) => {
     ];
     expect(await loseReplies(redis, send)).toEqual(expected[mode]);
     expect(await master.command('GET', 'n')).toBe(mode === 'all' ? '2' : '1');
+  });
+
+  test.each([{}, off])('gets an error that names the option, with %j', async (options) => {
+    const redis = created(options);
+    expect(await loseReplies(redis, () => [redis.incr('n').catch(String)])).toEqual([namesOption]);
   });
 
   test('rejects a transaction as a whole, and the rest of a pipeline gets its own replies', async () => {
@@ -126,7 +133,7 @@ test('when a frozen master is replaced, only the harmless commands are resent', 
   const old = await own.master();
   await own.freeze(old);
   const readThenWrite = others.map((redis) =>
-    outcomesOf([redis.get('other'), redis.get('b'), redis.set('b', 1)]),
+    outcomesOf([redis.get('other'), redis.get('b').catch(String), redis.set('b', 1)]),
   );
   const outcomes = clients.map((redis) =>
     outcomesOf([
@@ -142,7 +149,7 @@ test('when a frozen master is replaced, only the harmless commands are resent', 
   );
   for (const one of await Promise.all(outcomes))
     expect(one).toEqual([null, 'IN_DOUBT', 'IN_DOUBT', 'IN_DOUBT', 'IN_DOUBT', 'OK', null, 0]);
-  for (const one of await Promise.all(readThenWrite)) expect(one).toEqual([null, 'IN_DOUBT', 'OK']);
+  for (const one of await Promise.all(readThenWrite)) expect(one).toEqual([null, namesOption, 'OK']);
 });
 
 describe.each(libraries)('%s: a command that times out', (_, client) => {

@@ -21,7 +21,11 @@ export function impliesNoEffect(error: Error): boolean {
   return classifyServerError(error.message) !== undefined || error.message.startsWith('EXECABORT');
 }
 
-export function inDoubtError(command: string, options?: { readonly cause: unknown }): SwitchmasterError {
-  const message = `The connection was lost, so whether ${command.toUpperCase()} took effect is unknown. Check before you retry it.`;
+/** `hint` is appended to the message. */
+export function inDoubtError(
+  command: string,
+  { hint = '', ...options }: ErrorOptions & { readonly hint?: string } = {},
+): SwitchmasterError {
+  const message = `The connection was lost, so whether ${command.toUpperCase()} took effect is unknown. Check before you retry it.${hint}`;
   return new SwitchmasterError('IN_DOUBT', message, options);
 }

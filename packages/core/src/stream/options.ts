@@ -92,6 +92,8 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    * read that precedes any write to them. Otherwise every read that precedes a rejected write is rejected too.
    */
   readonly comparesKeys?: boolean | undefined;
+  /** @internal For adapters. Appended to the error for a command that is not resent, to name the library's option. */
+  readonly resendHint?: string | undefined;
   /**
    * For adapters. With a library that reconnects by itself: the closed stream that this one replaces. The connection keeps
    * its name, and `readReplicas` and `WAIT` take the earlier writes into account.
@@ -144,6 +146,7 @@ const adapterOptionNames = Object.keys({
   replacesUser: 0,
   isResendable: 0,
   comparesKeys: 0,
+  resendHint: 0,
   previous: 0,
   blockingGraceMs: 0,
   clientTimeoutsMs: 0,

@@ -17,7 +17,7 @@ import {
 import { harmfulResends } from './harmful-resends.ts';
 import { logDecision, rejectBecause } from './log-decision.ts';
 import { limitResends } from './resend-limit.ts';
-import { resendModeOf } from './resend-mode.ts';
+import { resendHint, resendModeOf } from './resend-mode.ts';
 
 /*
  * When a connection closes, ioredis moves the commands without a reply to `prevCommandQueue`, and treats them all alike.
@@ -57,7 +57,12 @@ export function settleInFlight(client: Client): void {
         .map(({ command }) => command)
         .filter(mayHaveRun),
     );
-    rejectInDoubt(client, 'it may have run, and is not safe to repeat', (command) => harmful.has(command));
+    rejectInDoubt(
+      client,
+      'it may have run, and is not safe to repeat',
+      (command) => harmful.has(command),
+      resendHint,
+    );
     return debug && logResends(queue.toArray(), 'it is safe to repeat');
   }
   const kept: QueuedCommand[] = [];
@@ -66,7 +71,12 @@ export function settleInFlight(client: Client): void {
     // Separate the command from its pipeline, which ioredis writes only when it has all its commands.
     if (!mayHaveRun(command) || isSubscription(item) || command.name === 'quit')
       kept.push({ command, select });
-    else rejectBecause('it may have run, and resending is off', command, inDoubtError(command.name));
+    else
+      rejectBecause(
+        'it may have run, and resending is off',
+        command,
+        inDoubtError(command.name, { hint: resendHint }),
+      );
   }
   if (debug) logResends(kept, 'it is safe to repeat');
   if (options.enableOfflineQueue) queueFirst(client, kept);
@@ -101,13 +111,18 @@ function rejectServerControls(client: Client): void {
   );
 }
 
-function rejectInDoubt(client: Client, reason: string, matches: (command: Command) => boolean): void {
+function rejectInDoubt(
+  client: Client,
+  reason: string,
+  matches: (command: Command) => boolean,
+  hint = '',
+): void {
   const items = client.prevCommandQueue?.toArray() ?? [];
   // ioredis would wait for a missing command before it writes the rest of its pipeline.
   const incomplete = new Set(items.filter(({ command }) => matches(command)).map(({ stream }) => stream));
   for (const item of items) if (incomplete.has(item.stream)) Reflect.set(item, 'stream', undefined);
   for (const command of takeInFlight(client, matches))
-    rejectBecause(reason, command, inDoubtError(command.name));
+    rejectBecause(reason, command, inDoubtError(command.name, { hint }));
 }
 
 /** For a client that has ended. ioredis forgets these commands if a handshake has failed since, so they would never settle. */

@@ -29,7 +29,8 @@ export function deliverOrRequeue(
     const { request, reply } = exchange;
     const isAbsent = outcome === 'too-late' || (isSuccessor && request.retry?.absentOn !== undefined);
     const delivered = action === 'deliver' ? reply : undefined;
-    const rejection = action === 'reject' ? rejectionOf(decision, reason) : undefined;
+    const rejection =
+      action === 'reject' ? rejectionOf(decision, reason, engine.options.resendHint) : undefined;
     if (requeued.length === 0 && delivered) deliver(engine, delivered);
     else if (requeued.length === 0 && rejection) rejectRequest(engine, request, rejection);
     else {
@@ -53,17 +54,21 @@ export function deliverOrRequeue(
   engine.requests.requeue(requeued);
 }
 
-export function inDoubtReply({ command }: Request, reason: string): Buffer {
+export function inDoubtReply({ command }: Request, reason: string, hint: string = ''): Buffer {
   const name = command.name.toUpperCase();
   const isRead = command.effect === 'read' || command.effect === 'none';
   const consequence = isRead
     ? `${name} has no reply. It was not resent, because a later write may have run.`
     : `whether ${name} took effect is unknown. Check before you retry it.`;
-  return errorReply('IN_DOUBT', `${reason}, so ${consequence}`);
+  return errorReply('IN_DOUBT', `${reason}, so ${consequence}${hint}`);
 }
 
-function rejectionOf({ exchange: { request }, outcome, losses }: Decision, reason: string): Buffer {
-  if (outcome !== 'not-run' || !exceedsLosses(losses)) return inDoubtReply(request, reason);
+function rejectionOf(
+  { exchange: { request }, outcome, losses }: Decision,
+  reason: string,
+  hint?: string,
+): Buffer {
+  if (outcome !== 'not-run' || !exceedsLosses(losses)) return inDoubtReply(request, reason, hint);
   const message = `The connection was lost ${losses} times before the reply to ${request.command.name.toUpperCase()}. Check whether the reply exceeds the server's client-output-buffer-limit.`;
   return request.retry?.reply ?? errorReply('IN_DOUBT', message);
 }

@@ -84,7 +84,9 @@ export function reviewLateWrites(engine: Engine, address: NodeAddress | undefine
     debug?.(
       describeAction(isResent ? 'resend' : 'reject', request, 'The master changed again. It may have run.'),
     );
-    const reply = isResent ? undefined : inDoubtReply(request, 'The master changed');
+    const reply = isResent
+      ? undefined
+      : inDoubtReply(request, 'The master changed', engine.options.resendHint);
     request.retry = {
       attempts: (request.retry?.attempts ?? 0) + 1,
       refusals: undefined,
