@@ -42,14 +42,14 @@ it('ends a CLIENT PAUSE, which the doctor reports as an outage', async () => {
   await expectWritable();
 });
 
-it("reports a ping period that it cannot restore, until the doctor's advice is followed", async () => {
-  await master.command('CONFIG', 'SET', 'repl-ping-replica-period', 86_400);
-  const { code, stdout } = await repair();
-  expect(stdout).toContain('repl-ping-replica-period is 86400');
-  expect(code).toBe(1);
+it("warns about a long ping period, until the doctor's advice is followed", async () => {
+  await master.command('CONFIG', 'SET', 'repl-ping-replica-period', 3600);
+  const { code, stderr } = await repair();
+  expect(stderr).toContain('Warning: repl-ping-replica-period is 3600');
+  expect(code).toBe(0);
   for (const finding of ofRule('ping-period', await findings(cluster, options())))
     await new Operator({ password: 'secret' }).follow(finding);
-  expect(await repair()).toMatchObject({ code: 0 });
+  expect((await repair()).stderr).not.toContain('repl-ping-replica-period');
 });
 
 it('only warns about a short repl-timeout, which the doctor accepts too', async () => {

@@ -13,7 +13,7 @@ import * as current from './kinds.ts';
 type Model = Pick<typeof current, 'replay' | 'search'>;
 
 const root = join(import.meta.dirname, '../../../..');
-const lastPreReleaseBuild = '529f7847cbbd3b5d764caddcb363ba8ab6bb148d';
+const lastPreReleaseBuild = '3a963f7140a66a60340b179320100fac00403872';
 const replays = 300;
 /** Bounds the time that a bug in most histories takes. */
 const maxRegressions = 3;

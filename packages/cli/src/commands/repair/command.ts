@@ -220,10 +220,7 @@ async function applyFixes(run: Run, fixes: readonly Fix[], snapshot: RepairSnaps
       failures.push(`CLIENT UNPAUSE failed at ${node.label}: ${(error as Error).message}`);
     });
   }
-  for (const { severity, what } of pingPeriod.check(snapshot)) {
-    if (severity === 'note') run.output.note(`Warning: ${what}`);
-    else failures.push(`${what} Its original value is unknown. Run "switchmaster doctor".`);
-  }
+  for (const { what } of pingPeriod.check(snapshot)) run.output.note(`Warning: ${what}`);
   return [...failures, ...uncheckedFailures(snapshot)];
 }
 

@@ -5,8 +5,6 @@ import { fromNode } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 
 const defaultSeconds = 10;
-/** The `preStop` hook of pre-release manifests set this period, and did not record the original one. */
-const leftoverSeconds = 86_400;
 
 export const pingPeriod: Rule = {
   name: 'ping-period',
@@ -22,7 +20,7 @@ export const pingPeriod: Rule = {
       if (period <= timeout) return [];
       const seconds = Math.min(defaultSeconds, Math.ceil(timeout / 2));
       return {
-        severity: period === leftoverSeconds ? 'warning' : 'note',
+        severity: 'note',
         what: `${pingPeriodSetting} is ${period} at ${formatAddress(node.address)}, above the repl-timeout of ${timeout}.`,
         why: "While this node is the master, only writes and the sentinels' hello messages keep its replicas from timing out.",
         todo: { text: 'Lower it.', commands: persist([node], ['CONFIG', 'SET', pingPeriodSetting, seconds]) },
