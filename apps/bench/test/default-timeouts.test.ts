@@ -4,21 +4,15 @@ import { createStore, type SwitchmasterStore } from '@switchmaster/cache-manager
 import { createRedis } from '@switchmaster/ioredis';
 import { createClient, createSentinel } from '@switchmaster/node-redis';
 import { createProxy } from '@switchmaster/proxy';
+import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
 import { isShortRun } from '@switchmaster/test-support/test-level';
 import { allowWarning, waitingWarning } from '@switchmaster/test-support/warnings';
-import {
-  type Cluster,
-  type ClusterOptions,
-  eventually,
-  retryOnStall,
-  startCluster,
-  Writer,
-} from '@switchmaster/testing';
+import { type Cluster, type ClusterOptions, eventually, startCluster, Writer } from '@switchmaster/testing';
 import { ofGlide, ofIoredis } from '@switchmaster/testing/differential';
 import { createGlideClient } from '@switchmaster/valkey-glide';
 import * as glide from '@valkey/valkey-glide';
 import { Redis } from 'ioredis';
-import { beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 
 glide.Logger.init('off');
 
@@ -70,11 +64,8 @@ const clients: Readonly<Record<string, Connect>> = {
 
 type Operations = Record<string, (key: string, value: string) => Promise<unknown>>;
 
-/** Runs the operations through a planned failover, and returns the errors of those that have any. */
-async function errorsInFailover(
-  cluster: Cluster,
-  operations: Operations,
-): Promise<[string[], Record<string, Writer>]> {
+/** Runs the operations through a planned failover. */
+async function runInFailover(cluster: Cluster, operations: Operations): Promise<Map<string, Writer>> {
   const writers = Object.entries(operations).map(
     ([name, set]) => [name, new Writer({ set, prefix: `${name}:`, perSecond: 20 })] as const,
   );
@@ -91,11 +82,36 @@ async function errorsInFailover(
   } finally {
     await Promise.all(writers.map(([, writer]) => writer.stop()));
   }
-  const errors = writers.map(async ([name, writer]) => {
-    const stats = await writer.check((keys) => Promise.resolve(keys));
-    return [...stats.errors, ...(stats.hung > 0 ? ['no reply'] : [])].map((error) => `${name}: ${error}`);
-  });
-  return [(await Promise.all(errors)).flat(), Object.fromEntries(writers)];
+  return new Map(writers);
+}
+
+/** An `INCR` that was rejected may have run, but only once. */
+function checkCounter(label: string, value: number, { acked, failed, pending }: Writer): void {
+  expect.soft(value, `${label}: lost writes`).toBeGreaterThanOrEqual(acked);
+  expect.soft(value, `${label}: repeated writes`).toBeLessThanOrEqual(acked + failed + pending);
+}
+
+/** Each message is its writer's key, which ends in the writer's value. */
+async function checkMessages(label: string, messages: readonly string[], writer: Writer): Promise<void> {
+  const read = (key: string): string | null => (messages.includes(key) ? key.slice(label.length + 1) : null);
+  const countLost = async (): Promise<number> =>
+    (await writer.check((keys) => Promise.resolve(keys.map(read)))).lost;
+  // The last messages may still be in flight. A timeout fails the next assertion.
+  await eventually(async () => (await countLost()) === 0).catch(ignore);
+  expect.soft(await countLost(), `${label}: lost messages`).toBe(0);
+  expect.soft(messages.length - new Set(messages).size, `${label}: repeated messages`).toBe(0);
+}
+
+/** One assertion for all writers, so that a rejection in one cannot hide a missing reply in another. */
+async function expectNoErrors(writers: ReadonlyMap<string, Writer>): Promise<void> {
+  const total = { lost: 0, hung: 0, failed: 0, errors: [] as string[] };
+  for (const [name, writer] of writers) {
+    const { hung, failed, errors } = await writer.check((keys) => Promise.resolve(keys));
+    total.hung += hung;
+    total.failed += failed;
+    total.errors.push(...errors.map((error) => `${name}: ${error}`));
+  }
+  expectLossless(total);
 }
 
 /** Records why any resolver of this process moves its clients. */
@@ -105,9 +121,6 @@ function recordSwitches(): Disposable & { readonly reasons: ReadonlySet<string> 
   subscribe('switchmaster:switch', record);
   return { reasons, [Symbol.dispose]: () => void unsubscribe('switchmaster:switch', record) };
 }
-
-// After a stall, the store can time out. That fails the attempt as an error, and the test is retried.
-beforeEach(() => allowWarning(waitingWarning, /^The cache is unavailable/));
 
 async function failOver(options: ClusterOptions): Promise<void> {
   await using cluster = await startCluster({ downAfterMs: 30_000, ...options });
@@ -122,30 +135,27 @@ async function failOver(options: ClusterOptions): Promise<void> {
     'store get': (key) => keyv.get(key),
     'store delete': (key) => keyv.delete(key),
   };
-  const received: Record<string, string[]> = {};
+  const checks: Record<string, (name: string, writer: Writer) => Promise<void>> = {};
   try {
     await (keyv.store as SwitchmasterStore).ready();
     for (const [label, connect] of Object.entries(clients)) {
       const [client, subscriber] = [await connect(resolver, cluster), await connect(ofSubscribers, cluster)];
       opened.push(client, subscriber);
-      const messages: string[] = (received[`${label} PUBLISH`] = []);
+      const messages: string[] = [];
       await subscriber.subscribe?.(label, (message) => messages.push(message));
       operations[`${label} INCR`] = () => client.command('INCR', label);
       operations[`${label} GET`] = () => client.command('GET', label);
       operations[`${label} PUBLISH`] = (key) => client.command('PUBLISH', label, key);
+      checks[`${label} INCR`] = async (operation, writer) =>
+        checkCounter(operation, Number(await (await cluster.master()).command('GET', label)), writer);
+      checks[`${label} PUBLISH`] = (operation, writer) => checkMessages(operation, messages, writer);
     }
 
     using switches = recordSwitches();
-    const [errors, writers] = await errorsInFailover(cluster, operations);
-    expect(errors).toEqual([]);
+    const writers = await runInFailover(cluster, operations);
+    for (const [operation, writer] of writers) await checks[operation]?.(operation, writer);
+    await expectNoErrors(writers);
     expect([...switches.reasons]).toEqual(['announcement']);
-    const master = await cluster.master();
-    for (const label of Object.keys(clients))
-      expect.soft(Number(await master.command('GET', label)), label).toBe(writers[`${label} INCR`]?.acked);
-    for (const [label, messages] of Object.entries(received)) {
-      await eventually(() => expect([label, new Set(messages).size]).toEqual([label, writers[label]?.acked]));
-      expect([label, messages.length]).toEqual([label, new Set(messages).size]);
-    }
   } finally {
     await Promise.all([keyv.disconnect(), ...opened.map((client) => Promise.resolve(client.destroy()))]);
   }
@@ -153,13 +163,18 @@ async function failOver(options: ClusterOptions): Promise<void> {
 
 const timeout = 180_000;
 
-test('by default, a planned failover fails no command and drops no message', { timeout }, () =>
-  expect(retryOnStall(() => failOver({}))).resolves.toBeUndefined(),
-);
+/** After a stall, the store can time out. That also rejects an operation, which fails the attempt. */
+const cacheWarning = /^The cache is unavailable/;
+
+test('by default, a planned failover fails no command and drops no message', { timeout }, () => {
+  allowWarning(cacheWarning);
+  return expect(retryIfRejected(() => failOver({}))).resolves.toBeUndefined();
+});
 
 // The only replica is the old master, which the sentinels demote after about ten seconds.
 test.skipIf(isShortRun)('the same holds if the new master waits for a replica', { timeout }, () => {
+  allowWarning(cacheWarning, waitingWarning);
   return expect(
-    retryOnStall(() => failOver({ replicas: 1, nodeConfig: { 'min-replicas-to-write': '1' } })),
+    retryIfRejected(() => failOver({ replicas: 1, nodeConfig: { 'min-replicas-to-write': '1' } })),
   ).resolves.toBeUndefined();
 });
