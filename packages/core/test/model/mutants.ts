@@ -127,6 +127,8 @@ const movingEarly = { options: { switchOn: 'promotion' } };
 
 const hungCandidate = { cause: 'planned', target: 'candidate', fault: 'freeze', faultAtMs: 0, faultMs: 3800 };
 
+const leaderLostAfterPromotion = { target: 'leader', fault: 'crash', phase: '+promoted-slave' };
+
 export const mutants: readonly Mutant[] = [
   {
     what: 'an event is trusted without ROLE',
@@ -163,6 +165,40 @@ export const mutants: readonly Mutant[] = [
     what: 'an expired hold starts again',
     breaks: 'holds end',
     subject: withStep((before, observation, now) => step({ ...before, holdCauses: [] }, observation, now)),
+  },
+  {
+    what: 'a last poll of the candidate does not count if it times out',
+    breaks: 'holds end',
+    kind: 'late',
+    fixed: { target: 'candidate', fault: 'freeze', phase: '+selected-slave', limitMs: 20_000 },
+    subject: rewritingObservations((one, { hold }) =>
+      hold?.kind === 'expired' && one.type === 'role' && one.role.kind === 'unreachable'
+        ? { ...one, askedAt: -Infinity }
+        : one,
+    ),
+  },
+  {
+    what: "a leader's confirmation still counts after the promotion is undone",
+    breaks: 'holds end',
+    kind: 'late',
+    fixed: { ...leaderLostAfterPromotion, limitMs: 25_000 },
+    subject: {
+      ...realSubject,
+      awaitsAnnouncement: (topology, successor) =>
+        topology.failover?.confirmedAt !== undefined || awaitsAnnouncement(topology, successor),
+    },
+  },
+  {
+    what: 'a promotion whose leader is lost is awaited forever',
+    breaks: 'holds end',
+    kind: 'late',
+    fixed: { ...leaderLostAfterPromotion, hidesCandidate: true, limitMs: 40_000 },
+    subject: withStep((before, observation, now) => {
+      const failover = before.failover?.promotedAt
+        ? { ...before.failover, promotedAt: now }
+        : before.failover;
+      return step({ ...before, failover }, observation, now);
+    }),
   },
   {
     what: 'followers are not notified of a release',
@@ -497,7 +533,7 @@ export const mutants: readonly Mutant[] = [
     what: 'traffic returns to the old master before a leader has restarted with its promotion',
     breaks: 'no release after the promotion',
     kind: 'late',
-    fixed: { target: 'leader', fault: 'crash', phase: '+promoted-slave', limitMs: 10_000 },
+    fixed: { ...leaderLostAfterPromotion, limitMs: 10_000 },
     subject: forgettingLostLeader,
   },
   {

@@ -17,6 +17,8 @@ export interface LatePromotionHistory extends BaseHistory {
   /** The fault lasts for the sum of these two. */
   readonly limitMs: number;
   readonly offsetMs: number;
+  /** Whether the sentinels cannot reach the candidate meanwhile, so that they do not undo its promotion. */
+  readonly hidesCandidate?: boolean;
 }
 
 export const latePromotionHistories: fc.Arbitrary<LatePromotionHistory> = fc.record({
@@ -57,13 +59,15 @@ export function* latePromotionScript(simulation: Simulation, history: LatePromot
   yield* simulation.finish(() => world.agreedMaster());
 }
 
-function interrupt({ leader, candidate }: Roles, { target, fault }: LatePromotionHistory): void {
+function interrupt({ leader, candidate }: Roles, history: LatePromotionHistory): void {
+  const { target, fault, hidesCandidate } = history;
   const { world } = leader;
   const node = world.node(candidate);
   const servers = { candidate: [node], leader: [leader], both: [node, leader] }[target];
   world.trace?.log('fault', `${fault}: ${target}`);
   if (fault === 'isolate') world.network.partition(servers.map(({ name }) => name));
   else for (const server of servers) server[fault]();
+  if (hidesCandidate) for (const { name } of world.sentinels) world.network.cut(name, node.name);
 }
 
 /** A hold must not end on the old master while the candidate would reply that it is a master, and can still be announced. */
