@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { eventually, retryOnStall } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import { formatAddress } from '../src/index.ts';
+import { formatAddress, type SentinelEvent } from '../src/index.ts';
 import {
   addressOnly,
   at,
@@ -157,12 +157,12 @@ describe('a sentinel that', () => {
     });
     const { events } = new Recorder(resolver);
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
-    await eventually(() => expect(events.error).toHaveLength(1));
-    expect(events.error[0]?.message).toMatch(peer.expectedMessage);
-    expect(events.error[0]).toMatchObject({ name: 'SwitchmasterError', code: peer.code });
-    expect(events.sentinel.filter(({ state }) => state === 'lost')).toMatchObject([
-      { address: addressOnly(bad), error: { code: peer.code } },
-    ]);
+    const lost = (): readonly SentinelEvent[] => events.sentinel.filter(({ state }) => state === 'lost');
+    await eventually(() => expect(lost()).toMatchObject([{ address: addressOnly(bad) }]));
+    const error = lost()[0]?.error;
+    expect(error?.message).toMatch(peer.expectedMessage);
+    expect(error).toMatchObject({ name: 'SwitchmasterError', code: peer.code });
+    expect(events.error).toEqual(peer.code === 'SENTINELS_UNREACHABLE' ? [] : [error]);
     await eventually(() => expect(bad.sockets.size).toEqual(0));
     expect(bytes).toBeLessThanOrEqual(peer.maxBytes ?? 0);
     expect(resolver.topology.phase).toBe('following');

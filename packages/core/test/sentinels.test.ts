@@ -391,6 +391,20 @@ describe('one sentinel with two addresses', () => {
 });
 
 describe('a disconnected sentinel', () => {
+  it('is an error only if no other one replies', async () => {
+    await using fakes = await startFakes();
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
+    const { events } = new Recorder(resolver);
+    await eventually(() => expect(events.sentinel).toHaveLength(3));
+    for (const [lost, fake] of fakes.sentinels.entries()) {
+      expect(events.error).toEqual([]);
+      await stop(fake);
+      await eventually(() => expect(at(events.sentinel, 3 + lost).error).toBeDefined());
+    }
+    expect(events.error).toMatchObject([{ code: 'SENTINELS_UNREACHABLE' }]);
+    expect(at(events.error, 0).message).toContain('No sentinel replied');
+  });
+
   it('is reported, reconnected, and queried for missed changes', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });

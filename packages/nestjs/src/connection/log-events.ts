@@ -47,6 +47,11 @@ export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => voi
     resolver.on('switch', (event) => log.write('log', formatSwitch(event))),
     resolver.on('release', (event) => log.write('log', formatRelease(event))),
     ...logMinority(resolver, log),
+    resolver.on('sentinel', ({ address, error }) => {
+      // Any other cause is also an `error` event.
+      if (error?.code === 'SENTINELS_UNREACHABLE')
+        log.limited('warn', `sentinel ${formatAddress(address)}`, `${resolver.name}: ${error.message}`);
+    }),
     resolver.on('stale-master', ({ name, address, master }) => {
       const text = `${name}: ${formatAddress(address)} still reports the master role, but the master is ${formatAddress(master)}. Writes that other clients send to it will be lost.`;
       log.limited('warn', `stale-master ${formatAddress(address)}`, text);

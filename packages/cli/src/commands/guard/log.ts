@@ -31,6 +31,10 @@ export class GuardLog {
     resolver.on('loss', ({ at, ...event }) => {
       if (event.final) this.event('loss', event, formatLoss({ at, ...event }), at);
     });
+    resolver.on('sentinel', ({ at, error, ...event }) => {
+      // Any other cause is also an `error` event.
+      if (error?.code === 'SENTINELS_UNREACHABLE') this.event('sentinel', event, error.message, at);
+    });
     resolver.on('error', ({ code, message }) => this.error(code, message));
   }
 

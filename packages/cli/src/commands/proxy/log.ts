@@ -30,6 +30,10 @@ export function logProxyEvents(resolver: Resolver, starting: Promise<Proxy>, out
   resolver.on('switch', (event) => log({ type: 'switch', ...event }));
   onLostWrites(resolver, (event) => log({ type: 'loss', ...event }));
   resolver.on('restricted', (event) => void write({ type: 'restricted', ...event }, event.message));
+  resolver.on('sentinel', ({ error, ...event }) => {
+    // Any other cause is also an `error` event.
+    if (error?.code === 'SENTINELS_UNREACHABLE') void write({ type: 'sentinel', ...event }, error.message);
+  });
   const logError = ({ code, message }: SwitchmasterError): void =>
     log({ type: 'trouble', at: clockMs(), code, message });
   resolver.on('error', logError);
