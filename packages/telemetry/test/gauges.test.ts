@@ -1,9 +1,11 @@
-import { createResolver } from '@switchmaster/core';
+import { EventEmitter } from 'node:events';
+import { createResolver, type Resolver } from '@switchmaster/core';
 import { loopback } from '@switchmaster/test-support/loopbacks';
 import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
 import { registerMetrics } from '../src/prometheus/index.ts';
+import { scrape } from './readers.ts';
 
 test('`switchmaster_master` is 0 while the sentinels still report a dead master', async () => {
   await using master = await startFakeNode({ host: loopback });
@@ -23,4 +25,19 @@ test('`switchmaster_master` is 0 while the sentinels still report a dead master'
 
   await master.accept();
   await eventually(async () => expect(await gauge()).toBe('1'));
+});
+
+test('`switchmaster_held_commands` keeps its value if the new master then waits for a replica', async () => {
+  const events = new EventEmitter();
+  const resolver = { name: 'mymaster', topology: { name: 'mymaster' }, on: events.on.bind(events) };
+  const registry = new Registry();
+  registerMetrics(resolver as unknown as Resolver, registry);
+  const held = (): Promise<unknown> => scrape(registry, 'switchmaster_held_commands', 'master_name');
+
+  events.emit('hold', { reason: 'failover' });
+  events.emit('resume', { commands: 21, bytes: 441 });
+  events.emit('hold', { reason: 'few-replicas' });
+  expect(await held()).toEqual({ mymaster: 21 });
+  events.emit('hold', { reason: 'failover' });
+  expect(await held()).toEqual({ mymaster: NaN });
 });

@@ -30,7 +30,10 @@ export function failoverStatsOf(
 export function trackFailovers(resolver: Resolver, stats: FailoverStats): () => void {
   let hasRestarted = false;
   const cleanups = [
-    resolver.on('hold', () => Object.assign(stats, { heldCommands: NaN, heldBytes: NaN })),
+    resolver.on('hold', ({ reason }) => {
+      // The wait for a replica continues a failover, and can end before any client has reconnected to report its queue.
+      if (reason !== 'few-replicas') Object.assign(stats, { heldCommands: NaN, heldBytes: NaN });
+    }),
     resolver.on('resume', ({ commands, bytes }) =>
       Object.assign(stats, { heldCommands: commands, heldBytes: bytes }),
     ),
