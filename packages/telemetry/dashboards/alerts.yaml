@@ -59,6 +59,14 @@ groups:
             A restart lost nothing if switchmaster_switches_total rose only with reason="restart", and the master's log has
             "ready to exit, bye bye" just before the restart and "DB loaded from append only file" after it.
             Otherwise, check the latest writes.
+      - alert: RedisCommandsRejected
+        expr: sum without (instance, pod, container, endpoint) (increase(switchmaster_rejected_commands_total[5m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: 'Commands for {{ $labels.master_name }} were rejected with {{ $labels.code }}.'
+          description: >-
+            After IN_DOUBT, a write may or may not have run: check it, unless the application has retried it.
+            With any other code, the command has not run. Run `switchmaster doctor`.
       - alert: RedisWithoutReplica
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_replicas) == 0
         for: 5m

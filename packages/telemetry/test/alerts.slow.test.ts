@@ -30,6 +30,12 @@ const faults: readonly [alert: string, atMinute: number, kind: 'state' | 'event'
   ['RedisStaleMaster', 8, 'state', { switchmaster_stale_master_seconds: { 0: 0, 5: 20, 6: 80, 7: 140 } }],
   ['RedisWritesLost', 60, 'event', losing(4000)],
   ['RedisWritesPossiblyLost', 60, 'event', losing(NaN)],
+  [
+    'RedisCommandsRejected',
+    8,
+    'event',
+    { 'switchmaster_rejected_commands_total{code="IN_DOUBT"}': { 0: 0, 5: 3 } },
+  ],
   ['RedisWithoutReplica', 12, 'state', { switchmaster_replicas: { 0: 1, 5: 0 } }],
   ['RedisFailover', 8, 'event', failover],
 ];

@@ -20,6 +20,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { instrument } from '../src/opentelemetry/index.ts';
 import { registerMetrics } from '../src/prometheus/index.ts';
 
+const stats = { state: 'closed', hits: 0, misses: 0, failures: 0, journal: 0 };
 const registry = new Registry();
 const spans = new InMemorySpanExporter();
 const tracerProvider = new BasicTracerProvider({ spanProcessors: [new SimpleSpanProcessor(spans)] });
@@ -38,7 +39,7 @@ beforeAll(async () => {
   const { sentinels } = cluster;
   resolvers = ['mymaster', 'orders'].map((name) => createResolver({ name, sentinels }));
   for (const resolver of resolvers) {
-    registerMetrics(resolver, registry);
+    registerMetrics(resolver, registry, { caches: { app: { stats } } });
     instrument(resolver, { meterProvider, tracerProvider });
   }
   await Promise.all(resolvers.map((resolver) => resolver.master()));

@@ -4,6 +4,7 @@ import { after, afterIo, keepProcessAlive, now, sleep } from '../clock.ts';
 import { Queue } from '../queue.ts';
 import { SwitchmasterError } from '../errors.ts';
 import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
+import { reportRejection } from '../resolver/rejections.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import { createCloseController, linkSignals } from '../waiters.ts';
 import { abandoned, type ClientHandle } from './client-handle.ts';
@@ -158,7 +159,7 @@ export class CallQueue<Client> {
       const failure = this.#settings.classifyError(error);
       if (failure) return this.#onFailure(call, handle, failure, error, handle.replies === repliesBefore);
       handle.replyReceived(sentAt);
-      call.reject(error);
+      this.#reject(call, error);
     };
     handle.callStarted(sentAt === undefined);
     void handle
@@ -182,7 +183,7 @@ export class CallQueue<Client> {
     if (isDecided) return;
     cancelTimeout = afterIo(this.#settings.resultTimeoutMs, () => {
       isDecided = true;
-      call.reject(inDoubt(handle, true));
+      this.#reject(call, inDoubt(handle, true));
     });
   }
 
@@ -198,7 +199,8 @@ export class CallQueue<Client> {
     if (handle === this.#clients.current && failure === 'lost' && wasSilent)
       this.#clients.replaceUnresponsive(handle);
     if (failure === 'refused') this.#clients.onRefused(handle);
-    if (failure === 'lacks-replicas' && !this.#resolver.topology.lacksReplicas) return call.reject(error);
+    if (failure === 'lacks-replicas' && !this.#resolver.topology.lacksReplicas)
+      return this.#reject(call, error);
     this.#retryOrReject(call, handle, failure, error, handle.generation !== this.#clients.generation);
   }
 
@@ -213,15 +215,20 @@ export class CallQueue<Client> {
     const losses = earlierLosses + (failure === 'lost' ? 1 : 0);
     const { repeat } = call.options;
     const retry = retryAfter({ failure, error, repeat, retries: call.retries, losses, hasMoved });
-    if (retry === 'never' || this.#closed.signal.aborted) return call.reject(error);
+    if (retry === 'never' || this.#closed.signal.aborted) return this.#reject(call, error);
     call.retries++;
     call.losses = { generation, count: losses };
     call.delay = this.#delay(retry, generation, error).catch((reason: unknown) => {
       this.#retries = this.#retries.filter((other) => other !== call);
-      call.reject(reason);
+      this.#reject(call, reason);
     });
     this.#retries.splice(this.#retries.findLastIndex(({ id }) => id < call.id) + 1, 0, call);
     this.#startWaiting(call);
+  }
+
+  #reject(call: Call<Client>, error: unknown): void {
+    reportRejection(this.#resolver, error);
+    call.reject(error);
   }
 
   /** Resolves when the call may be resent, and rejects if it must not be. */

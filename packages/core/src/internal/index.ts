@@ -46,6 +46,7 @@ export { checkDeploymentKeys, checkFirstArgument, resolverNames } from '../optio
 export { warnIgnoredOnce } from '../options/warnings.ts';
 export { warn, type WarningCode } from '../process-warning.ts';
 export { defaultInternals, internalsOf, isResolver } from '../resolver/internals.ts';
+export { onRejection, rejectionCodes, reportRejection } from '../resolver/rejections.ts';
 export { remainingPublishDelayMs } from '../stream/facts.ts';
 export { createAdapterStream } from '../stream/failover-stream.ts';
 export type { AdapterStreamOptions } from '../stream/options.ts';

@@ -1,5 +1,6 @@
 import { restoreError } from '@switchmaster/core/adapter';
 import type { ClientOptions } from '../options.ts';
+import { reportReply } from '../rejections.ts';
 import type { Attempt } from './attempt.ts';
 import { wrapRetryHooks, type RetryPolicy } from './retry-hooks.ts';
 
@@ -55,7 +56,9 @@ export class Retries implements RetryPolicy {
 
   /** Called for every error reply. Converts switchmaster's own errors, which never cause a reconnect. */
   reconnects(error: Error, userHook: () => boolean | 1 | 2): boolean | 1 | 2 {
-    return !restoreError(error) && userHook();
+    const isOwn = restoreError(error);
+    reportReply(this.#options, error);
+    return !isOwn && userHook();
   }
 
   /**

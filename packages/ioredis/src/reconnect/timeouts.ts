@@ -1,6 +1,7 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { commandInfo } from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
+import { reportOnce } from '../rejections.ts';
 import { logDecision } from './log-decision.ts';
 import { ping } from './transactions.ts';
 
@@ -49,7 +50,9 @@ export function enforceTimeout(client: Owner, command: Command): void {
   command.reject = (error) => {
     if (error.message !== timeoutMessage) return reject(error);
     deadline.hasExpired = isDropped;
-    reject(wasSent && effect === 'write' ? new SwitchmasterError('IN_DOUBT', timeoutMessage) : error);
+    const reason = wasSent && effect === 'write' ? new SwitchmasterError('IN_DOUBT', timeoutMessage) : error;
+    reportOnce(client.options, command, reason);
+    reject(reason);
   };
   if (isBlocking && !transaction) expireOnResolve(command, deadline);
 }

@@ -15,7 +15,13 @@ function createResender(options: Partial<ResendOptions> = {}) {
   const client = Object.assign(new EventEmitter(), { isOpen: true, isReady: false, _getQueue: () => queue });
   Object.assign(client, { _self: client });
   const library = { ErrorReply } as unknown as Library;
-  const defaults = { library, repeat: true, masterTimeoutMs: undefined, diagnose: () => undefined };
+  const defaults = {
+    library,
+    repeat: true,
+    masterTimeoutMs: undefined,
+    diagnose: () => undefined,
+    onRejected() {},
+  };
   const resender = new Resender(client as unknown as Client, { ...defaults, ...options });
   /** Returns the error with which the client rejects its unsent commands. */
   const lose = (): Error => {

@@ -27,6 +27,8 @@ export interface ResendOptions {
   readonly masterTimeoutMs: number | undefined;
   /** Returns the reason why there is no master, or `undefined` if there is one. */
   readonly diagnose: () => Error | undefined;
+  /** Receives the error with which a call is finally rejected. */
+  readonly onRejected: (error: unknown) => void;
 }
 
 interface Issued {
@@ -84,7 +86,9 @@ export class Resender {
     const timer = this.#options.repeat && call.isBlocking ? this.#blocking.add() : undefined;
     const sentAt = timer ? performance.now() : 0;
     const reply = this.#collecting ? this.#backlog.add(() => call.send(), order, call.signal) : call.send();
-    const result = reply.catch((error: unknown) => this.#recover(call, error, { order, timer, sentAt }));
+    const result = reply.catch((error: unknown) =>
+      this.#recover(call, error, { order, timer, sentAt }).catch(this.#reject),
+    );
     return timer ? result.finally(() => timer.end(performance.now())) : result;
   }
 
@@ -135,6 +139,11 @@ export class Resender {
       }
     }
   }
+
+  readonly #reject = (error: unknown): never => {
+    this.#options.onRejected(error);
+    throw error;
+  };
 
   #rejectionReason(isAllowed: boolean): string {
     if (!this.#client.isOpen) return 'the client is closed';

@@ -5,7 +5,7 @@ import { clearTimeout, setTimeout } from 'node:timers';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import type { Credentials } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
-import { createAdapterStream, type AdapterStreamOptions } from '@switchmaster/core/internal';
+import { createAdapterStream, reportRejection, type AdapterStreamOptions } from '@switchmaster/core/internal';
 import { markInFlight } from '../commands/resender.ts';
 import { credentialsOf, type ClientIdentity } from '../credentials.ts';
 import { canPause } from '../internals.ts';
@@ -95,6 +95,7 @@ export class SocketManager {
       repeat: own.repeat === true && !library.disableOfflineQueue,
       masterTimeoutMs: own.masterTimeoutMs,
       diagnose: () => this.#context.lease.current?.diagnose(),
+      onRejected: (error: unknown) => void reportRejection(this.#context.lease.current, error),
     };
     const link = new ClientLink(client, options, () => this.isRef);
     this.#canPause = canPause(client);

@@ -1,5 +1,6 @@
 import { trace, type Meter, type MeterProvider, type TracerProvider } from '@opentelemetry/api';
 import type { Resolver } from '@switchmaster/core';
+import type { Caches } from '../cache-stats.ts';
 import { onMeterProvider } from './late-provider.ts';
 import { recordMetrics } from './metrics.ts';
 import { traceFailovers } from './spans.ts';
@@ -10,6 +11,8 @@ export interface InstrumentOptions {
   readonly meterProvider?: MeterProvider | undefined;
   /** Default: the global tracer provider. */
   readonly tracerProvider?: TracerProvider | undefined;
+  /** Stores from `@switchmaster/cache-manager`, by the name that their metrics get. */
+  readonly caches?: Caches | undefined;
 }
 
 const scope = '@switchmaster/telemetry';
@@ -23,9 +26,9 @@ const scope = '@switchmaster/telemetry';
  */
 export function instrument(
   resolver: Resolver,
-  { meterProvider, tracerProvider = trace.getTracerProvider() }: InstrumentOptions = {},
+  { meterProvider, tracerProvider = trace.getTracerProvider(), caches = {} }: InstrumentOptions = {},
 ): () => void {
-  const start = (meter: Meter): (() => void) => recordMetrics(resolver, meter);
+  const start = (meter: Meter): (() => void) => recordMetrics(resolver, meter, caches);
   const cleanups = [
     meterProvider ? start(meterProvider.getMeter(scope)) : onMeterProvider(scope, start),
     traceFailovers(resolver, tracerProvider.getTracer(scope)),

@@ -1,11 +1,19 @@
 import type { Attributes, BatchObservableCallback, Meter, ObservableGauge } from '@opentelemetry/api';
 import type { Resolver, TopologySnapshot } from '@switchmaster/core';
+import { onRejection, rejectionCodes } from '@switchmaster/core/internal';
+import type { Caches } from '../cache-stats.ts';
 import { isRestart } from '../restart.ts';
 import { bucketsInSeconds, stageDurations } from '../stages.ts';
 import { attributesOf, stableAttributes } from './attributes.ts';
+import { observeCaches } from './caches.ts';
+import { observeUntilClosed } from './observe.ts';
 
-export function recordMetrics(resolver: Resolver, meter: Meter): () => void {
-  const cleanups = [observeState(resolver, meter), countEvents(resolver, meter)];
+export function recordMetrics(resolver: Resolver, meter: Meter, caches: Caches): () => void {
+  const cleanups = [
+    observeState(resolver, meter),
+    countEvents(resolver, meter),
+    observeCaches(resolver, meter, caches),
+  ];
   return () => cleanups.forEach((cleanup) => cleanup());
 }
 
@@ -35,16 +43,7 @@ function observeState(resolver: Resolver, meter: Meter): () => void {
       if (!current.has(series)) result.observe(gauge, 0, attributes);
     for (const [series, entry] of current) reported.set(series, entry);
   };
-  const observed = [master, phase, sentinels];
-  meter.addBatchObservableCallback(observe, observed);
-  const stop = (): void => meter.removeBatchObservableCallback(observe, observed);
-  const unsubscribe = resolver.on('topology', (topology) => {
-    if (topology.phase === 'closed') stop();
-  });
-  return () => {
-    unsubscribe();
-    stop();
-  };
+  return observeUntilClosed(resolver, meter, observe, [master, phase, sentinels]);
 }
 
 function gaugeValues(
@@ -71,7 +70,7 @@ function gaugeValues(
  * start at 1, and backends would not see that as an increase.
  */
 function countEvents(resolver: Resolver, meter: Meter): () => void {
-  const { failovers, stages, holds, lost, commands, size } = createInstruments(meter);
+  const { failovers, stages, holds, lost, commands, size, rejected } = createInstruments(meter);
   const attributes = stableAttributes(resolver.name);
   const withReason = (reason: string): Attributes => ({
     ...attributes,
@@ -79,7 +78,10 @@ function countEvents(resolver: Resolver, meter: Meter): () => void {
   });
   for (const reason of ['promotion', 'announcement', 'undone', 'demotion', 'restart'])
     failovers.add(0, withReason(reason));
+  const withCode = (code: string): Attributes => ({ ...attributes, 'error.type': code });
+  for (const code of rejectionCodes) rejected.add(0, withCode(code));
   const cleanups = [
+    onRejection(resolver, (code) => rejected.add(1, withCode(code))),
     resolver.on('switch', ({ from, reason, phases }) => {
       if (!from) return;
       failovers.add(1, withReason(reason));
@@ -116,6 +118,10 @@ function createInstruments(meter: Meter) {
       description: 'How long commands were held during a failover.',
       unit: 's',
       advice: { explicitBucketBoundaries: [...bucketsInSeconds] },
+    }),
+    rejected: meter.createCounter('switchmaster.rejected.commands', {
+      description: 'Number of commands that are in doubt or were refused, by error code.',
+      unit: '{command}',
     }),
     lost: meter.createGauge('switchmaster.lost', {
       description: 'Size of the writes lost in the last failover.',

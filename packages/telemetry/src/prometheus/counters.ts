@@ -1,4 +1,5 @@
 import type { Resolver } from '@switchmaster/core';
+import { onRejection, rejectionCodes } from '@switchmaster/core/internal';
 import type { Histogram, Registry } from 'prom-client';
 import { isRestart } from '../restart.ts';
 import { bucketsInSeconds, stageDurations, stageNames } from '../stages.ts';
@@ -9,11 +10,12 @@ import { counter, histogram } from './get-or-create.ts';
  */
 export function countEvents(resolver: Resolver, registry: Registry): () => void {
   const name = { master_name: resolver.name };
-  const { switches, releases, errors, held, stages } = getMetrics(registry);
+  const { switches, releases, errors, rejected, held, stages } = getMetrics(registry);
   // Start each series at 0: `increase()` misses the first event of a series that starts at 1.
   for (const reason of ['promotion', 'announcement', 'undone', 'demotion', 'restart'])
     switches.inc({ ...name, reason }, 0);
   for (const reason of ['aborted', 'confirmed', 'deadline', 'majority']) releases.inc({ ...name, reason }, 0);
+  for (const code of rejectionCodes) rejected.inc({ ...name, code }, 0);
   initSeries(held, name);
   for (const stage of stageNames) initSeries(stages, { ...name, stage });
 
@@ -33,6 +35,7 @@ export function countEvents(resolver: Resolver, registry: Registry): () => void 
       held.observe(name, heldMs / 1000);
     }),
     resolver.on('error', ({ code }) => errors.inc({ ...name, code })),
+    onRejection(resolver, (code) => rejected.inc({ ...name, code })),
   ];
   return () => cleanups.forEach((cleanup) => cleanup());
 }
@@ -68,6 +71,11 @@ function getMetrics(registry: Registry) {
     errors: counter(registry, {
       name: 'switchmaster_errors_total',
       help: 'Number of resolver errors, by error code.',
+      labelNames: ['code'],
+    }),
+    rejected: counter(registry, {
+      name: 'switchmaster_rejected_commands_total',
+      help: 'Number of commands that are in doubt or were refused, by error code.',
       labelNames: ['code'],
     }),
     held: histogram(registry, {

@@ -73,7 +73,7 @@ export const gauges: readonly GaugeDefinition[] = [
   },
   {
     name: 'switchmaster_stale_master_seconds',
-    help: 'How long the previous master kept reporting the master role after it was replaced.',
+    help: 'How long the previous master kept reporting the master role after it was replaced or came back.',
     aggregator: 'max',
     values: (_, { staleSeconds }) => [[{}, staleSeconds]],
   },

@@ -1,5 +1,7 @@
 import type { Resolver } from '@switchmaster/core';
 import { register, type Registry } from 'prom-client';
+import type { Caches } from '../cache-stats.ts';
+import { collectCaches } from './caches.ts';
 import { collectGauges } from './collect.ts';
 import { countEvents } from './counters.ts';
 
@@ -22,11 +24,16 @@ type SharedRegistry = Registry & { [registrationsKey]?: WeakMap<Resolver, Regist
  * registering the same resolver twice counts its events once.
  *
  * @param registry A registry of prom-client or `@prometheus-io/client`. Default: prom-client's global registry.
+ * @param options `caches` has stores from `@switchmaster/cache-manager`, by the name that their metrics get.
  * @returns A function that stops the reporting. Closing the resolver also stops it.
  * @example
- * registerMetrics(resolver);
+ * registerMetrics(resolver, register, { caches: { shop: store } });
  */
-export function registerMetrics(resolver: Resolver, registry: MetricRegistry = register): () => void {
+export function registerMetrics(
+  resolver: Resolver,
+  registry: MetricRegistry = register,
+  options: { readonly caches?: Caches | undefined } = {},
+): () => void {
   const shared = registry as SharedRegistry;
   const registrations = (shared[registrationsKey] ??= new WeakMap());
   const previous = registrations.get(resolver);
@@ -36,7 +43,9 @@ export function registerMetrics(resolver: Resolver, registry: MetricRegistry = r
   const callers = (previous?.callers ?? new Set()).add(caller);
   const cleanups = [collectGauges(resolver, shared), countEvents(resolver, shared)];
   registrations.set(resolver, { callers, cleanups });
+  const stopCaches = collectCaches(resolver, shared, options.caches ?? {});
   return () => {
+    stopCaches();
     if (!callers.delete(caller) || callers.size > 0) return;
     registrations.get(resolver)?.cleanups.forEach((cleanup) => cleanup());
     registrations.delete(resolver);

@@ -1,0 +1,32 @@
+import { isInDoubt } from '../commands/retry-in-doubt.ts';
+import { shared } from '../cross-copy.ts';
+import type { Resolver } from './types.ts';
+
+/** The errors of commands that `@switchmaster/telemetry` counts. */
+export const rejectionCodes = ['IN_DOUBT', 'NOREPLICAS'] as const;
+
+export type RejectionCode = (typeof rejectionCodes)[number];
+
+const listeners = shared(
+  'rejection-listeners',
+  () => new WeakMap<Resolver, Set<(code: RejectionCode) => void>>(),
+);
+
+/** Listens for the rejected commands of a resolver's clients. Returns a function that removes the listener. */
+export function onRejection(resolver: Resolver, listener: (code: RejectionCode) => void): () => void {
+  const all = listeners.get(resolver) ?? new Set();
+  listeners.set(resolver, all.add(listener));
+  return () => void all.delete(listener);
+}
+
+/** A client calls this with the error of a command. Returns whether it is one that is counted. */
+export function reportRejection(resolver: Resolver | undefined, error: unknown): boolean {
+  const code = rejectionCodeOf(error);
+  if (code && resolver) for (const listener of listeners.get(resolver) ?? []) listener(code);
+  return code !== undefined;
+}
+
+function rejectionCodeOf(error: unknown): RejectionCode | undefined {
+  if (isInDoubt(error)) return 'IN_DOUBT';
+  return error instanceof Error && /\bNOREPLICAS\b/.test(error.message) ? 'NOREPLICAS' : undefined;
+}

@@ -1,0 +1,96 @@
+import type { Resolver } from '@switchmaster/core';
+import { Counter, Gauge, type Registry } from 'prom-client';
+import { breakerStates, cacheDescriptions, type Caches, type CacheStats } from '../cache-stats.ts';
+import type { Labels } from './gauges.ts';
+
+interface Source {
+  readonly labels: Labels;
+  readonly store: Caches[string];
+}
+
+interface CacheMetric {
+  readonly Metric: typeof Counter | typeof Gauge;
+  readonly name: string;
+  readonly help: string;
+  readonly labelNames?: readonly string[];
+  readonly values: (stats: CacheStats) => readonly (readonly [Labels, number])[];
+}
+
+const metrics: readonly CacheMetric[] = [
+  {
+    Metric: Counter,
+    name: 'switchmaster_cache_hits_total',
+    help: cacheDescriptions.hits,
+    values: ({ hits }) => [[{}, hits]],
+  },
+  {
+    Metric: Counter,
+    name: 'switchmaster_cache_misses_total',
+    help: cacheDescriptions.misses,
+    values: ({ misses }) => [[{}, misses]],
+  },
+  {
+    Metric: Counter,
+    name: 'switchmaster_cache_failures_total',
+    help: cacheDescriptions.failures,
+    values: ({ failures }) => [[{}, failures]],
+  },
+  {
+    Metric: Gauge,
+    name: 'switchmaster_cache_pending_invalidations',
+    help: cacheDescriptions.pending,
+    values: ({ journal }) => [[{}, journal]],
+  },
+  {
+    Metric: Gauge,
+    name: 'switchmaster_cache_breaker',
+    help: cacheDescriptions.breaker,
+    labelNames: ['state'],
+    values: (stats) => breakerStates.map((state) => [{ state }, Number(stats.state === state)]),
+  },
+];
+
+/** A registry's stores, by their labels. The key is global, so that several copies of this package share the map. */
+const sourcesKey: unique symbol = Symbol.for('switchmaster.caches') as never;
+type SharedRegistry = Registry & { [sourcesKey]?: Map<string, Source> };
+
+/** Adds stores to the registry's cache metrics. A store replaces an earlier one with the same labels. */
+export function collectCaches(resolver: Resolver, registry: SharedRegistry, caches: Caches): () => void {
+  const sources = (registry[sourcesKey] ??= new Map<string, Source>());
+  const added = Object.entries(caches).map(([cache, store]) => {
+    const source = { labels: { master_name: resolver.name, cache }, store };
+    return [JSON.stringify(source.labels), source] as const;
+  });
+  for (const [key, source] of added) sources.set(key, source);
+  for (const metric of added.length > 0 ? metrics : []) {
+    if (!registry.getSingleMetric(metric.name)) registry.registerMetric(createMetric(metric, sources));
+  }
+  const stop = (): void => {
+    unsubscribe();
+    for (const [key, source] of added) if (sources.get(key) === source) sources.delete(key);
+  };
+  const unsubscribe = resolver.on('topology', ({ phase }) => {
+    if (phase === 'closed') stop();
+  });
+  if (resolver.topology.phase === 'closed') stop();
+  return stop;
+}
+
+function createMetric(
+  { Metric, name, help, labelNames = [], values }: CacheMetric,
+  sources: ReadonlyMap<string, Source>,
+): Counter | Gauge {
+  const metric: Counter | Gauge = new Metric({
+    name,
+    help,
+    labelNames: ['master_name', 'cache', ...labelNames],
+    registers: [],
+    collect() {
+      // A counter has no `set()`.
+      metric.reset();
+      for (const { labels, store } of sources.values())
+        for (const [own, value] of values(store.stats)) metric.inc({ ...labels, ...own }, value);
+    },
+  });
+  return metric;
+}
