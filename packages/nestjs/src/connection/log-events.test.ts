@@ -21,6 +21,13 @@ test('a loss is logged as it was measured', () => {
   ]);
 });
 
+test('one unreachable sentinel is logged without the code for all of them', () => {
+  const error = { code: 'SENTINELS_UNREACHABLE', message: 'Sentinel s1:26379 closed the connection.' };
+  expect(linesFor(['sentinel', { address: from, state: 'lost', error }])).toEqual([
+    `mymaster: ${error.message}`,
+  ]);
+});
+
 test.each([
   ['connecting', []],
   [
