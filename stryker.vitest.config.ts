@@ -6,7 +6,7 @@ export default defineConfig({
   resolve: { conditions },
   ssr: { resolve: { conditions } },
   test: {
-    // Set by scripts/mutation.mjs.
+    // Set by scripts/run/mutation.mjs.
     include: process.env['MUTATION_TESTS']?.split(' ') ?? [],
     setupFiles: ['test/restore-globals.ts'],
     isolate: false,

@@ -80,7 +80,7 @@ test.runIf(isDebian).each([
 
   const [major = ''] = process.versions.node.split('.');
   const options = { cwd: copy.path, env: { ...process.env, APT_CONFIG: join(copy.path, 'apt/config') } };
-  const args = ['scripts/with-versions.mjs', major, 'valkey-8.1', 'true'];
+  const args = ['scripts/matrix/with-versions.mjs', major, 'valkey-8.1', 'true'];
   const result = await promisify(execFile)(process.execPath, args, options).catch((error: unknown) => error);
   expect(existsSync(marker)).toBe(false);
   expect(result).toMatchObject({

@@ -18,14 +18,14 @@ test.each([
   ['redis-6.2', /^redis-6\.2 needs micromamba .*\. With a machine that runs Debian, you can use valkey-8\.0/],
   ['/bin/server', /^Unknown server \/bin\/server\. Use one of /],
 ])('with-versions says how to get %s, and advises no path', (server, expected) => {
-  const { stderr } = runNode(new ScriptsCopy(), 'scripts/with-versions.mjs', major, server, 'true');
+  const { stderr } = runNode(new ScriptsCopy(), 'scripts/matrix/with-versions.mjs', major, server, 'true');
   expect(stderr).toMatch(expected);
   expect(stderr).not.toContain('path');
 });
 
 test('the matrix advises a path, because it accepts one', () => {
   const options = { cwd: new URL('..', import.meta.url), env: { PATH: '', REDIS_SERVER: process.execPath } };
-  const { stdout } = spawnSync(process.execPath, ['scripts/matrix.mjs', '--server', 'redis-8'], options);
+  const { stdout } = spawnSync(process.execPath, ['scripts/matrix/main.mjs', '--server', 'redis-8'], options);
   expect(String(stdout)).toMatch(/micromamba.*Debian\. Alternatively, pass the path of a server\.\n$/);
 });
 
@@ -38,6 +38,6 @@ test.each([
   copy.writeProgram('bin/npm', 'exit 1');
   const machine = JSON.stringify({ platform: { value: platform }, arch: { value: arch } });
   const preload = `--import=data:text/javascript,Object.defineProperties(process, ${machine})`;
-  const { stderr } = runNode(copy, preload, 'scripts/with-versions.mjs', '19', 'redis-8', 'true');
+  const { stderr } = runNode(copy, preload, 'scripts/matrix/with-versions.mjs', '19', 'redis-8', 'true');
   expect(stderr).toContain(` ${name}@19: exit code 1`);
 });

@@ -15,7 +15,7 @@ function pack(name: string, readme: string, url: string | undefined): string[] {
   mkdirSync(cwd, { recursive: true });
   writeFileSync(join(copy, 'package.json'), JSON.stringify({ repository: url && { url } }));
   writeFileSync(join(cwd, 'README.md'), readme);
-  const args = [join(root, 'scripts/with-absolute-links.mjs'), 'cat', join(cwd, 'README.md')];
+  const args = [join(root, 'scripts/release/with-absolute-links.mjs'), 'cat', join(cwd, 'README.md')];
   const packed = execFileSync(process.execPath, args, { cwd: copy, encoding: 'utf8' });
   return [packed, readFileSync(join(cwd, 'README.md'), 'utf8')];
 }

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 const asWindows = "data:text/javascript,Object.defineProperty(process, 'platform', { value: 'win32' })";
 
 test.each([
-  'scripts/source.mjs apps/bench/src/main.ts demo --help',
-  'scripts/source.mjs apps/example/src/main.ts --help',
-  'scripts/test.mjs --version',
+  'scripts/run/source.mjs apps/bench/src/main.ts demo --help',
+  'scripts/run/source.mjs apps/example/src/main.ts --help',
+  'scripts/run/test.mjs --version',
 ])('on Windows, %s stops with one line that names WSL', (command) => {
   const args = ['--import', asWindows, ...command.split(' ')];
   const cwd = new URL('..', import.meta.url);

@@ -25,4 +25,4 @@ jobs:
           node-version: 22
       - run: npx --yes pnpm@12 install
       # The simulated pods are network namespaces, which only root can create.
-      - run: sudo env "PATH=$PATH" node scripts/source.mjs apps/bench/src/main.ts chaos ${{ matrix.test }}
+      - run: sudo env "PATH=$PATH" node scripts/run/source.mjs apps/bench/src/main.ts chaos ${{ matrix.test }}

@@ -64,7 +64,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 22
-      # The same files as in scripts/matrix.mjs.
+      # The same files as in scripts/matrix/main.mjs.
       - run: >-
           npx --yes pnpm@12 test --all packages/core/test packages/testing conformance packages/cache-manager/test
           packages/cli/test/doctor packages/cli/test/switchover

@@ -23,7 +23,7 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
-      - run: node scripts/check-release.mjs --before-version
+      - run: node scripts/release/check-release.mjs --before-version
       - run: .ci/run ${{ matrix.group }}
 
   # This job can publish, so its actions are pinned by commit, and pnpm by version.

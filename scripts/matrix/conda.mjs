@@ -2,8 +2,8 @@
 
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { CACHE, run } from '../ensure-redis.mjs';
-import { onPath } from '../on-path.mjs';
+import { CACHE, run } from '../setup/ensure-redis.mjs';
+import { onPath } from '../setup/on-path.mjs';
 
 export const hasConda = () => onPath('micromamba') !== undefined;
 

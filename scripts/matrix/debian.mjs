@@ -3,8 +3,8 @@
 
 import { chmodSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { CACHE, FIND_FOLDER, libraryFolders, privateLists, run } from '../ensure-redis.mjs';
-import { onPath } from '../on-path.mjs';
+import { CACHE, FIND_FOLDER, libraryFolders, privateLists, run } from '../setup/ensure-redis.mjs';
+import { onPath } from '../setup/on-path.mjs';
 
 /** Keyed by the name that `--server` accepts. */
 const PACKAGES = {

@@ -2,7 +2,7 @@
 
 import { chmodSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { CACHE, run } from '../ensure-redis.mjs';
+import { CACHE, run } from '../setup/ensure-redis.mjs';
 import { condaProgram, hasConda } from './conda.mjs';
 
 const { platform, arch } = process;

@@ -88,7 +88,7 @@ async function networkSettings(): Promise<string> {
 async function installTools(folder: string): Promise<NodeJS.ProcessEnv> {
   // The scripts download next to themselves, and another user may have no access to this repository.
   await cp(join(root, 'scripts'), join(folder, 'scripts'), { recursive: true });
-  const withNewest = ['scripts/with-versions.mjs', newest.node, newest.server];
+  const withNewest = ['scripts/matrix/with-versions.mjs', newest.node, newest.server];
   const script = `npm install --prefix=npm --no-audit ${newest.npm} >&2; command -v node; echo "$REDIS_SERVER"`;
   const output = await run('node', [...withNewest, 'sh', '-ec', script], folder);
   const [node = '', REDIS_SERVER] = output.split('\n');

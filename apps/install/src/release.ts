@@ -40,7 +40,7 @@ async function setVersion(): Promise<string> {
   // Like a manual edit, this leaves the file unformatted.
   const edit = (fields: object): Promise<void> => writeFile(path, JSON.stringify({ ...manifest, ...fields }));
   await edit({ published: true, repository: undefined });
-  await rejects(inClone('node scripts/check-release.mjs'), /Set `repository`/);
+  await rejects(inClone('node scripts/release/check-release.mjs'), /Set `repository`/);
   await edit({ published: true, repository });
   await inClone('pnpm install-lines; pnpm format:check');
 

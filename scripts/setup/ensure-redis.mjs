@@ -1,7 +1,7 @@
 // Finds redis-server or valkey-server for this repository's scripts, and installs one if both are missing.
 //
-//   node scripts/ensure-redis.mjs           prints one line about what was found or installed
-//   node scripts/ensure-redis.mjs --print   prints the path of the server and nothing else, on stdout
+//   node scripts/setup/ensure-redis.mjs           prints one line about what was found or installed
+//   node scripts/setup/ensure-redis.mjs --print   prints the path of the server and nothing else, on stdout
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { isExecutable, onPath } from './on-path.mjs';
 
 const SERVERS = ['redis-server', 'valkey-server'];
-export const CACHE = fileURLToPath(new URL('../node_modules/.cache/switchmaster/', import.meta.url));
+export const CACHE = fileURLToPath(new URL('../../node_modules/.cache/switchmaster/', import.meta.url));
 const UNPACKED = join(CACHE, 'redis/redis-server');
 /** A shell line that sets `here` to the folder of its script, whatever `PATH` is. */
 export const FIND_FOLDER = 'here=$(command -p readlink -f "$0"); here=${here%/*}';

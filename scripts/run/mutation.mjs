@@ -3,7 +3,7 @@
 //   `--mutate FILE:FROM-TO` narrows the target to some of its lines.
 
 import { removeGlideLeftovers } from './glide-leftovers.mjs';
-import { runNode } from './run.mjs';
+import { runNode } from './run-node.mjs';
 
 const cacheTests = [
   'src/{journal,entries}/*',

@@ -5,9 +5,9 @@
 // pnpm test:browser [--screenshots] [Vitest arguments]
 //   Tests the example's page in Chromium. --screenshots regenerates the images of its README.
 
-import { ensureChromium } from './ensure-chromium.mjs';
+import { ensureChromium } from '../setup/ensure-chromium.mjs';
 import { removeGlideLeftovers } from './glide-leftovers.mjs';
-import { runNode } from './run.mjs';
+import { runNode } from './run-node.mjs';
 
 const args = process.argv.slice(2);
 

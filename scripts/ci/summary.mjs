@@ -1,4 +1,4 @@
-// node scripts/ci-summary.mjs FOLDER: prints the last lines of .ci/run, and fails if a step or a test has failed.
+// node scripts/ci/summary.mjs FOLDER: prints the last lines of .ci/run, and fails if a step or a test has failed.
 // FOLDER/steps has the name and the exit code of each step. FOLDER/NAME.json is the report of a step that runs Vitest.
 
 import { existsSync, readFileSync } from 'node:fs';

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const read = (url) => JSON.parse(readFileSync(url, 'utf8'));
-const root = new URL('../package.json', import.meta.url);
+const root = new URL('../../package.json', import.meta.url);
 const { version } = read(new URL('packages/core/package.json', root));
 writeFileSync(root, `${JSON.stringify({ ...read(root), version }, null, 2)}\n`);
 

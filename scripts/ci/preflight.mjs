@@ -1,11 +1,11 @@
-// node scripts/ci-preflight.mjs [--against-release] GROUP…: fails unless this machine has, or can install, what these
+// node scripts/ci/preflight.mjs [--against-release] GROUP…: fails unless this machine has, or can install, what these
 // groups of .ci/run need. It downloads nothing, so that it is quick.
 
 import { spawnSync } from 'node:child_process';
-import { checkChromium } from './ensure-chromium.mjs';
-import { checkRedis } from './ensure-redis.mjs';
-import { chooseServer } from './matrix/servers.mjs';
-import { onPath } from './on-path.mjs';
+import { checkChromium } from '../setup/ensure-chromium.mjs';
+import { checkRedis } from '../setup/ensure-redis.mjs';
+import { chooseServer } from '../matrix/servers.mjs';
+import { onPath } from '../setup/on-path.mjs';
 
 const selected = process.argv.slice(2);
 

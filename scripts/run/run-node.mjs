@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import './native-pnpm.mjs';
-import './require-dependencies.mjs';
-import { environmentWithRedis } from './ensure-redis.mjs';
+import '../setup/native-pnpm.mjs';
+import '../setup/require-dependencies.mjs';
+import { environmentWithRedis } from '../setup/ensure-redis.mjs';
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url));
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
 /**
  * Runs a Node.js program in the repository root and exits with its exit code. Installs redis-server first if it is

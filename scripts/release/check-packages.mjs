@@ -5,10 +5,10 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import './native-pnpm.mjs';
-import './require-dependencies.mjs';
+import '../setup/native-pnpm.mjs';
+import '../setup/require-dependencies.mjs';
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url));
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const WORK = join(ROOT, 'node_modules/.cache/switchmaster/packed');
 const MODULES = join(WORK, 'node_modules');
 

@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 
-const root = new URL('..', import.meta.url);
+const root = new URL('../..', import.meta.url);
 const { repository, published } = JSON.parse(readFileSync(new URL('package.json', root), 'utf8'));
 const hasChangesets = readdirSync(new URL('.changeset', root)).some((name) => name.endsWith('.md'));
 

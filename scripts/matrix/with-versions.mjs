@@ -1,11 +1,11 @@
-// node scripts/with-versions.mjs NODE SERVER COMMAND…: runs a command with a major version of Node.js and a server, named
-// as for `pnpm matrix`. Downloads them if necessary, and fails if it cannot.
+// node scripts/matrix/with-versions.mjs NODE SERVER COMMAND…: runs a command with a major version of Node.js and a
+// server, named as for `pnpm matrix`. Downloads them if necessary, and fails if it cannot.
 
 import { spawnSync } from 'node:child_process';
 import { delimiter, dirname } from 'node:path';
-import { run } from './ensure-redis.mjs';
-import { findNode } from './matrix/runtimes.mjs';
-import { findServer } from './matrix/servers.mjs';
+import { run } from '../setup/ensure-redis.mjs';
+import { findNode } from './runtimes.mjs';
+import { findServer } from './servers.mjs';
 
 const [major, server, command, ...args] = process.argv.slice(2);
 try {

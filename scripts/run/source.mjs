@@ -1,6 +1,6 @@
-// node scripts/source.mjs FILE [arguments]: runs a program of this repository from its sources.
+// node scripts/run/source.mjs FILE [arguments]: runs a program of this repository from its sources.
 
-import { runNode } from './run.mjs';
+import { runNode } from './run-node.mjs';
 
 // `pnpm demo -- --json` forwards the two dashes.
 const [file = '', ...args] = process.argv.slice(2).filter((argument) => argument !== '--');

@@ -6,14 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { environmentWithRedis } from './ensure-redis.mjs';
-import { findServer } from './matrix/servers.mjs';
-import './require-dependencies.mjs';
-import { runNode } from './run.mjs';
+import { environmentWithRedis } from '../setup/ensure-redis.mjs';
+import { findServer } from '../matrix/servers.mjs';
+import '../setup/require-dependencies.mjs';
+import { runNode } from './run-node.mjs';
 
 const { Rolldown } = await import('tsdown');
 
-const root = new URL('..', import.meta.url);
+const root = new URL('../..', import.meta.url);
 const main = new URL('apps/explorer/src/main.ts', root);
 const plantedBugs = JSON.parse(readFileSync(new URL('apps/explorer/planted-bugs.json', root), 'utf8'));
 

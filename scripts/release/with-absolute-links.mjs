@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import './native-pnpm.mjs';
+import '../setup/native-pnpm.mjs';
 
 const [command, ...args] = process.argv.slice(2);
 const { repository } = JSON.parse(readFileSync('package.json', 'utf8'));

@@ -1,7 +1,7 @@
 // Finds Chromium for this repository's scripts, and installs the distribution's package if it is missing.
 //
-//   node scripts/ensure-chromium.mjs           prints one line about what was found or installed
-//   node scripts/ensure-chromium.mjs --print   prints the path of the browser and nothing else, on stdout
+//   node scripts/setup/ensure-chromium.mjs           prints one line about what was found or installed
+//   node scripts/setup/ensure-chromium.mjs --print   prints the path of the browser and nothing else, on stdout
 
 import { spawnSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';

@@ -4,11 +4,11 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { ensureRedis } from './ensure-redis.mjs';
-import { removeGlideLeftovers } from './glide-leftovers.mjs';
-import { findNode, findRuntime, runtimes } from './matrix/runtimes.mjs';
-import { availableServers, findServer, servers } from './matrix/servers.mjs';
-import './require-dependencies.mjs';
+import { ensureRedis } from '../setup/ensure-redis.mjs';
+import { removeGlideLeftovers } from '../run/glide-leftovers.mjs';
+import { findNode, findRuntime, runtimes } from './runtimes.mjs';
+import { availableServers, findServer, servers } from './servers.mjs';
+import '../setup/require-dependencies.mjs';
 
 const { Command } = await import('commander');
 
