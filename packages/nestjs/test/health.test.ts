@@ -1,7 +1,8 @@
+import type { Resolver } from '@switchmaster/core';
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
-import { getRedisToken, SwitchmasterModule } from '../src/index.ts';
+import { getRedisToken, getResolverToken, SwitchmasterModule } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { SwitchmasterHealthIndicator, SwitchmasterHealthModule } from '../src/terminus/index.ts';
 import { start, type Application } from './applications.ts';
@@ -42,4 +43,20 @@ test('a master with too few replicas is degraded while writes fail', async () =>
   });
   await master.command('CONFIG', 'SET', 'min-replicas-to-write', 1);
   await eventually(async () => expect(await healthOf(started)).toMatchObject(up));
+});
+
+test('a check that has overlapped a failover is degraded, even if it times out afterwards', async () => {
+  await using cluster = await startCluster(oneReplica);
+  await using started = await startOn(cluster);
+  const { app } = started;
+  const resolver = app.get<Resolver>(getResolverToken());
+  const check = (timeoutMs: number) => app.get(SwitchmasterHealthIndicator).pingCheck('redis', { timeoutMs });
+  // The PINGs of both checks wait behind this command, on the old master and on the new one.
+  const blocked = app.get<Redis>(getRedisToken()).blpop('list', 0);
+  const overlapping = new Promise((resolve) => resolver.on('hold', () => resolve(check(2500))));
+  await cluster.failover();
+  expect(await overlapping).toMatchObject({ redis: { status: 'degraded' } });
+  await eventually(async () => expect(await check(20)).toMatchObject({ redis: { status: 'down' } }));
+  await (await cluster.master()).command('RPUSH', 'list', 'item');
+  await blocked;
 });

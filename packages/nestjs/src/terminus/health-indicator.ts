@@ -1,12 +1,12 @@
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import * as terminus from '@nestjs/terminus';
-import type { TopologySnapshot } from '@switchmaster/core';
+import type { Resolver, TopologySnapshot } from '@switchmaster/core';
 import { internalsOf, remainingPublishDelayMs, validate } from '@switchmaster/core/internal';
 import { withTimeout } from '../timeout.ts';
 import { SwitchmasterService } from '../switchmaster.service.ts';
 import type { RedisReference } from '../tokens.ts';
-import { evaluateHealth, type Health } from './health.ts';
+import { evaluateHealth, isFailover, type Health } from './health.ts';
 
 /** The client to check, and how. */
 export interface PingCheckOptions extends RedisReference {
@@ -78,10 +78,11 @@ export class SwitchmasterHealthIndicator {
     try {
       const resolver = this.#lookup.getResolver(options.connectionName);
       const client = this.#client(options);
-      const failure = client ? await ping(client, timeoutOf(options)) : unverifiedError(resolver.topology);
-      return evaluateHealth(resolver.topology, failure, {
+      const check = client ? ping(client, timeoutOf(options)) : unverifiedError(resolver.topology);
+      const hasOverlappedFailover = await overlapsFailover(resolver, check);
+      return evaluateHealth(resolver.topology, await check, {
         noMasterReason: resolver.diagnose()?.message,
-        hasJustMoved: remainingPublishDelayMs(resolver) > 0,
+        hasOverlappedFailover,
         rejectsWrites: internalsOf(resolver).rejectsWrites(),
       });
     } catch (error) {
@@ -126,6 +127,19 @@ async function ping(client: Pingable, timeoutMs: number): Promise<Error | undefi
   } catch (error) {
     return asError(error);
   }
+}
+
+/** Waits for a check, and returns whether there was a failover at any time during it. */
+async function overlapsFailover(resolver: Resolver, check: unknown): Promise<boolean> {
+  // After a planned failover, the `PING` may wait behind a message.
+  let overlaps = isFailover(resolver.topology) || remainingPublishDelayMs(resolver) > 0;
+  const stops = [
+    resolver.on('topology', (topology) => (overlaps ||= isFailover(topology))),
+    resolver.on('switch', ({ from }) => (overlaps ||= from !== undefined)),
+  ];
+  await check;
+  for (const stop of stops) stop();
+  return overlaps;
 }
 
 /** Without a client to ping, rely on the resolver, which checks the master's role regularly. */

@@ -88,9 +88,13 @@ test('reports the master and the number of connected sentinels', () => {
   });
 });
 
-test('just after a planned move, a PING that times out is degraded, and a reply is up', () => {
-  const states = [timeout, pong].map((ping) => evaluateHealth(healthy, ping, { hasJustMoved: true }).state);
-  expect(states).toEqual(['degraded', 'up']);
+test('if a failover has ended during the check, a timeout is degraded, and a reply is up', () => {
+  const facts = { hasOverlappedFailover: true };
+  expect([timeout, pong].map((ping) => evaluateHealth(healthy, ping, facts))).toMatchObject([
+    { state: 'degraded', data: { message: 'timed out; a failover has just ended' } },
+    { state: 'up' },
+  ]);
+  expect(evaluateHealth({ ...healthy, phase: 'closed' }, timeout, facts).state).toBe('down');
 });
 
 test('a master that rejects writes is degraded if it replies, and down otherwise', () => {

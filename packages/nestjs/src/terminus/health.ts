@@ -20,8 +20,8 @@ export interface HealthData {
 interface ResolverFacts {
   /** The resolver's explanation, used while no master is known. */
   readonly noMasterReason?: string | undefined;
-  /** Whether the `PING` may be waiting behind a message, after a planned failover. */
-  readonly hasJustMoved?: boolean;
+  /** Whether a failover may have delayed the `PING`, even if it has ended since. */
+  readonly hasOverlappedFailover?: boolean;
   /** Whether the master rejects writes with `NOREPLICAS`. It still replies to `PING` then. */
   readonly rejectsWrites?: boolean;
 }
@@ -41,7 +41,9 @@ export function evaluateHealth(
   };
   const problems = problemsOf(topology, connected, facts);
   if (failure) {
-    const state = isFailover(topology) || facts.hasJustMoved ? 'degraded' : 'down';
+    const hasEnded = facts.hasOverlappedFailover === true && !isFailover(topology);
+    if (hasEnded) problems.push('a failover has just ended');
+    const state = phase !== 'closed' && (hasEnded || isFailover(topology)) ? 'degraded' : 'down';
     return { state, data: { ...data, message: join([failure.message, ...problems]) } };
   }
   if (problems.length === 0) return { state: 'up', data };
@@ -54,7 +56,7 @@ const join = (problems: string[]): string => problems.join('; ').replaceAll('.; 
  * Whether a failover is in progress. Holding commands for lack of a majority of the sentinels does not count,
  * since that state can last indefinitely.
  */
-function isFailover({ phase, candidate, minority }: TopologySnapshot): boolean {
+export function isFailover({ phase, candidate, minority }: TopologySnapshot): boolean {
   return phase === 'provisional' || candidate !== undefined || (phase === 'holding' && !minority);
 }
 
