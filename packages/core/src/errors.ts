@@ -13,6 +13,7 @@ import { errorBrand, hasBrand } from './cross-copy.ts';
  * - `TIMED_OUT`: a timeout expired before a more specific cause was known.
  * - `IN_DOUBT`: a command may or may not have taken effect, because the connection was lost or the master changed. With
  *   the option `durable`, also a write that too few replicas acknowledged.
+ * - `HOLD_LIMIT`: a command has not run, because the commands that wait for a failover take too much memory.
  * - `SCAN_INTERRUPTED`: a `SCAN` was restarted too often because its server kept changing.
  * - `CLOSED`: the resolver, sentinel set or client factory is closed.
  */
@@ -26,6 +27,7 @@ export type SwitchmasterErrorCode =
   | 'PROTOCOL_ERROR'
   | 'TIMED_OUT'
   | 'IN_DOUBT'
+  | 'HOLD_LIMIT'
   | 'SCAN_INTERRUPTED'
   | 'CLOSED';
 
