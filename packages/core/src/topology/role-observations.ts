@@ -147,11 +147,12 @@ function recordFormerMaster(
   const formerMaster = topology.formerMasters.find((one) => sameAddress(one.address, address));
   if (formerMaster === undefined || topology.master === undefined) return topology;
   if (leadsToMaster(topology, role)) return forgetFormerMaster(topology, address);
-  const forMs = now - formerMaster.since;
+  // A node accepts no writes while it is down.
+  const forMs = now - Math.max(formerMaster.since, topology.roles.get(addressKey(address))?.since ?? now);
   const isUnknown = role.kind === 'unreachable' || role.detail === 'nothing';
   if (role.kind === 'master' && !isUnknown)
     emit({ type: 'stale-master', address, master: topology.master, forMs });
-  const done = role.kind === 'replica' || (isUnknown && forMs > forgetFormerMasterAfterMs);
+  const done = role.kind === 'replica' || (isUnknown && now - formerMaster.since > forgetFormerMasterAfterMs);
   return done
     ? { ...topology, formerMasters: topology.formerMasters.filter((one) => one !== formerMaster) }
     : topology;

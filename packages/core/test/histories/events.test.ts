@@ -112,6 +112,17 @@ describe('changes', () => {
     });
   });
 
+  test('the age of a stale master excludes the time for which it was down', () => {
+    const returned: History = [
+      ...promoted,
+      [170, reports('s2', B, 2)],
+      [180, isDown(A)],
+      [15_000, isMaster(A)],
+    ];
+    const [, changes] = step(runHistory(returned).end, isMaster(A)(16_000), 16_000);
+    expect(changes).toContainEqual({ type: 'stale-master', address: A, master: B, forMs: 1000 });
+  });
+
   test('a former master that is the master again is no longer monitored as stale', () => {
     const { end } = runHistory([...promoted, [10_000, aborted('s1'), isMaster(A)]], early);
     expect(end.formerMasters.map(({ address }) => letter(address))).toEqual(['B']);

@@ -66,7 +66,7 @@ export interface StaleMasterEvent {
   /** The old master. It still accepts writes, which will be lost. */
   readonly address: NodeAddress;
   readonly master: NodeAddress;
-  /** The time since clients moved away from it, in milliseconds. */
+  /** The time since clients moved away from it, or since it came back if it was down, in milliseconds. */
   readonly forMs: number;
   readonly at: number;
 }
