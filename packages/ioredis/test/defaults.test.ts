@@ -62,6 +62,7 @@ describe.each(libraries)('%s: a write in doubt', (_, client) => {
       () => track(created(forever).duplicate({ maxRetriesPerRequest: 5 })),
       'harmless',
     ],
+    ['an undefined option in a duplicate', () => track(created().duplicate(unset)), 'harmless'],
     ['resending on', () => created(on), 'all'],
     ['resending on in a duplicate', () => track(created().duplicate(on)), 'all'],
     ['no retry limit', () => created(forever), 'all'],
@@ -69,6 +70,7 @@ describe.each(libraries)('%s: a write in doubt', (_, client) => {
     ['sentinelConnection()', spread, 'all'],
     ['a duplicate of its client', () => track(spread().duplicate()), 'all'],
     ['resending off, before sentinelConnection()', () => spread(off), 'none'],
+    ['resending off, and undefined in a duplicate', () => track(spread(off).duplicate(unset)), 'none'],
   ])('with %s', async (__, create, mode) => {
     const redis = create();
     const send = (): Promise<unknown>[] => [
