@@ -35,6 +35,7 @@ overrides:
   '@babel/helper-validator-identifier@^8': 8.0.0-rc.3
   '@babel/parser@^8': 8.0.0-rc.3
   '@babel/types@^8': 8.0.0-rc.3
+  cacheable>qified: ^0.10.1
   # tsdown needs TypeScript 5 or 6 only to generate declarations, which oxc does here.
   tsdown>typescript:peer: ^7.0.0
   rolldown-plugin-dts>typescript:peer: ^7.0.0
