@@ -57,3 +57,15 @@ test('a store counts once, until its registration stops or its resolver closes',
   await resolver.close();
   expect(await hits()).toEqual({});
 });
+
+test("a Keyv is read through its store, and refused if that is another library's", async () => {
+  await using resolver = createResolver(deployment);
+  const [registry, keyv] = [new Registry(), { stats: { hits: 0, misses: 0 }, store: storeWith(7) }];
+  registerMetrics(resolver, registry, { caches: { shop: keyv } });
+  expect(await scrape(registry, 'switchmaster_cache_hits_total', 'cache')).toEqual({ shop: 7 });
+
+  const caches = { shop: { ...keyv, store: new Map() as never } };
+  const message = '`caches.shop`: expected the result of createStore()';
+  expect(() => registerMetrics(resolver, registry, { caches })).toThrow(message);
+  expect(() => instrument(resolver, { caches })).toThrow(message);
+});

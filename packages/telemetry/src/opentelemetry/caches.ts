@@ -1,15 +1,15 @@
 import type { BatchObservableCallback, Meter } from '@opentelemetry/api';
 import type { Resolver } from '@switchmaster/core';
-import { breakerStates, cacheDescriptions, type Caches } from '../cache-stats.ts';
+import { breakerStates, cacheDescriptions, type NamedStores } from '../cache-stats.ts';
 import { stableAttributes } from './attributes.ts';
 import { observeUntilClosed } from './observe.ts';
 
 /** Registers the instruments that are read from the stores' `stats` at each collection. */
-export function observeCaches(resolver: Resolver, meter: Meter, caches: Caches): () => void {
+export function observeCaches(resolver: Resolver, meter: Meter, stores: NamedStores): () => void {
   const instruments = createInstruments(meter);
   const { hits, misses, failures, pending, breaker } = instruments;
   const observe: BatchObservableCallback = (result) => {
-    for (const [name, { stats }] of Object.entries(caches)) {
+    for (const [name, { stats }] of stores) {
       const attributes = { ...stableAttributes(resolver.name), 'switchmaster.cache.name': name };
       result.observe(hits, stats.hits, attributes);
       result.observe(misses, stats.misses, attributes);

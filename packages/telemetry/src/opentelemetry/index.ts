@@ -1,6 +1,6 @@
 import { trace, type Meter, type MeterProvider, type TracerProvider } from '@opentelemetry/api';
 import type { Resolver } from '@switchmaster/core';
-import type { Caches } from '../cache-stats.ts';
+import { parseCaches, type Caches } from '../cache-stats.ts';
 import { onMeterProvider } from './late-provider.ts';
 import { recordMetrics } from './metrics.ts';
 import { traceFailovers } from './spans.ts';
@@ -26,9 +26,10 @@ const scope = '@switchmaster/telemetry';
  */
 export function instrument(
   resolver: Resolver,
-  { meterProvider, tracerProvider = trace.getTracerProvider(), caches = {} }: InstrumentOptions = {},
+  { meterProvider, tracerProvider = trace.getTracerProvider(), caches }: InstrumentOptions = {},
 ): () => void {
-  const start = (meter: Meter): (() => void) => recordMetrics(resolver, meter, caches);
+  const stores = parseCaches(caches);
+  const start = (meter: Meter): (() => void) => recordMetrics(resolver, meter, stores);
   const cleanups = [
     meterProvider ? start(meterProvider.getMeter(scope)) : onMeterProvider(scope, start),
     traceFailovers(resolver, tracerProvider.getTracer(scope)),

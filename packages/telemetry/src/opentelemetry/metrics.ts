@@ -1,18 +1,18 @@
 import type { Attributes, BatchObservableCallback, Meter, ObservableGauge } from '@opentelemetry/api';
 import type { Resolver, TopologySnapshot } from '@switchmaster/core';
 import { onRejection, rejectionCodes } from '@switchmaster/core/internal';
-import type { Caches } from '../cache-stats.ts';
+import type { NamedStores } from '../cache-stats.ts';
 import { isRestart } from '../restart.ts';
 import { bucketsInSeconds, stageDurations } from '../stages.ts';
 import { attributesOf, stableAttributes } from './attributes.ts';
 import { observeCaches } from './caches.ts';
 import { observeUntilClosed } from './observe.ts';
 
-export function recordMetrics(resolver: Resolver, meter: Meter, caches: Caches): () => void {
+export function recordMetrics(resolver: Resolver, meter: Meter, stores: NamedStores): () => void {
   const cleanups = [
     observeState(resolver, meter),
     countEvents(resolver, meter),
-    observeCaches(resolver, meter, caches),
+    observeCaches(resolver, meter, stores),
   ];
   return () => cleanups.forEach((cleanup) => cleanup());
 }

@@ -1,11 +1,17 @@
 import type { Resolver } from '@switchmaster/core';
 import { Counter, Gauge, type Registry } from 'prom-client';
-import { breakerStates, cacheDescriptions, type Caches, type CacheStats } from '../cache-stats.ts';
+import {
+  breakerStates,
+  cacheDescriptions,
+  type CacheStats,
+  type CacheStore,
+  type NamedStores,
+} from '../cache-stats.ts';
 import type { Labels } from './gauges.ts';
 
 interface Source {
   readonly labels: Labels;
-  readonly store: Caches[string];
+  readonly store: CacheStore;
 }
 
 interface CacheMetric {
@@ -55,9 +61,9 @@ const sourcesKey: unique symbol = Symbol.for('switchmaster.caches') as never;
 type SharedRegistry = Registry & { [sourcesKey]?: Map<string, Source> };
 
 /** Adds stores to the registry's cache metrics. A store replaces an earlier one with the same labels. */
-export function collectCaches(resolver: Resolver, registry: SharedRegistry, caches: Caches): () => void {
+export function collectCaches(resolver: Resolver, registry: SharedRegistry, stores: NamedStores): () => void {
   const sources = (registry[sourcesKey] ??= new Map<string, Source>());
-  const added = Object.entries(caches).map(([cache, store]) => {
+  const added = stores.map(([cache, store]) => {
     const source = { labels: { master_name: resolver.name, cache }, store };
     return [JSON.stringify(source.labels), source] as const;
   });

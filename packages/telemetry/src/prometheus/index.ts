@@ -1,6 +1,6 @@
 import type { Resolver } from '@switchmaster/core';
 import { register, type Registry } from 'prom-client';
-import type { Caches } from '../cache-stats.ts';
+import { parseCaches, type Caches } from '../cache-stats.ts';
 import { collectCaches } from './caches.ts';
 import { collectGauges } from './collect.ts';
 import { countEvents } from './counters.ts';
@@ -34,6 +34,7 @@ export function registerMetrics(
   registry: MetricRegistry = register,
   options: { readonly caches?: Caches | undefined } = {},
 ): () => void {
+  const stores = parseCaches(options.caches);
   const shared = registry as SharedRegistry;
   const registrations = (shared[registrationsKey] ??= new WeakMap());
   const previous = registrations.get(resolver);
@@ -43,7 +44,7 @@ export function registerMetrics(
   const callers = (previous?.callers ?? new Set()).add(caller);
   const cleanups = [collectGauges(resolver, shared), countEvents(resolver, shared)];
   registrations.set(resolver, { callers, cleanups });
-  const stopCaches = collectCaches(resolver, shared, options.caches ?? {});
+  const stopCaches = collectCaches(resolver, shared, stores);
   return () => {
     stopCaches();
     if (!callers.delete(caller) || callers.size > 0) return;
