@@ -1,9 +1,11 @@
 import { execFile, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 // Loaded here, so that compiling it does not count toward the test's timeout.
 import '@switchmaster/ioredis';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { requestUntilClosed } from '@switchmaster/test-support/keep-alive';
 import { joinFiles, runExample, typeErrors } from '@switchmaster/test-support/readme';
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
 import { eventually, until } from '@switchmaster/testing';
@@ -20,7 +22,7 @@ import {
 } from './documented-servers.ts';
 
 const page = await readPage('production');
-const example = joinFiles(page, ['redis', 'cache', 'queue', 'counter', 'app']);
+const example = joinFiles(page, ['redis', 'cache', 'queue', 'counter', 'sessions', 'app']);
 const from = import.meta.url;
 const cli = await bundleProgram('packages/cli/src/bin.ts');
 
@@ -37,7 +39,9 @@ test('the production example is also plain JavaScript', () => {
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
 });
 
-test('the documented servers pass the doctor, and the example serves through a planned failover and a crash', async () => {
+test('the documented servers pass the doctor, and the example serves through a planned failover and a crash', async ({
+  signal,
+}) => {
   const servers = await startDocumentedServers();
   await expectNoFindings(servers);
   await using service = await startService(servers);
@@ -66,7 +70,11 @@ test('the documented servers pass the doctor, and the example serves through a p
   const last = await masterOf(servers);
   expect(console.info).toHaveBeenLastCalledWith(`The master is localhost:${last.port}`);
 
+  // The shutdown begins while a keep-alive connection is busy.
+  const statuses = requestUntilClosed(service.url, signal);
+  await once(service.server, 'request');
   await service[Symbol.asyncDispose]();
+  expect(new Set(await statuses)).toEqual(new Set([200]));
   await eventually(async () => expect(await last.command('CLIENT', 'LIST')).not.toMatch(/user=app/));
 }, 240_000);
 
@@ -76,6 +84,8 @@ interface Recipes {
 }
 
 interface Service extends Recipes, AsyncDisposable {
+  readonly server: HttpServer;
+  readonly url: string;
   get(path: string): Promise<string>;
 }
 
@@ -96,12 +106,14 @@ async function startService({ sentinels, localize }: DocumentedServers): Promise
     server: HttpServer;
     shutDown: () => Promise<void>;
   };
-  const { port } = server.address() as AddressInfo;
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   let stopped: Promise<void> | undefined;
   return {
     cache,
     sendLetter,
-    get: async (path) => await (await fetch(`http://127.0.0.1:${port}${path}`)).text(),
+    server,
+    url,
+    get: async (path) => await (await fetch(url + path)).text(),
     [Symbol.asyncDispose]: () => (stopped ??= shutDown()),
   };
 }

@@ -1,12 +1,10 @@
 import { readFile } from 'node:fs/promises';
-import { closedPort } from '@switchmaster/test-support/closed-port';
 import { joinFiles, parseExamples, runExample, type Example } from '@switchmaster/test-support/readme';
 import {
   eventually,
   startCluster,
   startFakeNode,
   startFakeSentinel,
-  until,
   type Address,
   type Cluster,
 } from '@switchmaster/testing';
@@ -35,7 +33,7 @@ async function missingOutput(page: string, sentinels: readonly Address[]): Promi
   return missing;
 }
 
-test.each(['clients', 'migrate', 'durable'])('the examples of %s.md run', async (page) => {
+test.each(['migrate', 'durable'])('the examples of %s.md run', async (page) => {
   expect(await missingOutput(await read(page), cluster.sentinels)).toEqual([]);
 });
 
@@ -58,42 +56,6 @@ test('the producer of production.md times out if it starts without Redis, and re
   await expect(queue.add('letter', {})).rejects.toThrow('Command timed out');
   await own.startSentinel(0);
   await eventually(() => queue.add('letter', {}));
-});
-
-test('the rate limiter of clients.md limits requests, and lets them pass in a hang and after a crash', async () => {
-  vi.spyOn(console, 'warn').mockReturnValue();
-  await using own = await startCluster({ replicas: 0, sentinels: 1 });
-  const example = parseExamples(await read('clients')).find(({ heading }) =>
-    heading.includes('rate limiter'),
-  );
-  const { exports } = await runExample(example as Example, {
-    from: import.meta.url,
-    sentinels: own.sentinels,
-    without: 'redis.disconnect();',
-    append: 'export { isAllowed, redis };',
-  });
-  const { isAllowed, redis } = exports as { isAllowed: (user: string) => Promise<boolean>; redis: Redis };
-  onTestFinished(() => redis.disconnect());
-  const master = await own.master();
-  await master.command('SET', 'rate:ada', 100);
-  await eventually(async () => expect(await isAllowed('ada')).toBe(false));
-  await own.freeze(master);
-  expect(await isAllowed('ada')).toBe(true);
-  await own.kill(master);
-  await until(() => redis.status !== 'ready');
-  expect(await isAllowed('ada')).toBe(true);
-});
-
-test('the rate limiter of clients.md starts without Redis', async () => {
-  vi.spyOn(console, 'warn').mockReturnValue();
-  const example = parseExamples(await read('clients')).find(({ heading }) =>
-    heading.includes('rate limiter'),
-  );
-  const { output } = await runExample(example as Example, {
-    from: import.meta.url,
-    sentinels: [{ host: '127.0.0.1', port: closedPort }],
-  });
-  expect(output).toContain('true');
 });
 
 test('the lock of durable.md waits for the replicas, and keeps its owner when the master crashes', async () => {

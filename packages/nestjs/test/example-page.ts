@@ -14,7 +14,7 @@ export const page: string = await readFile(
 export const examples: readonly Example[] = parseExamples(page);
 
 export interface Shop {
-  readonly counter: Redis;
+  readonly redis: Redis;
   price(item: string): Promise<number>;
   order(item: string, id: string): Promise<Job>;
 }

@@ -1,12 +1,15 @@
 // Runs docs/nestjs-example.md with its own variables, on servers with TLS and the users of docs/production.md.
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { getQueueToken, type WorkerHost } from '@nestjs/bullmq';
 import type { INestApplication } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
+import type { Resolver } from '@switchmaster/core';
+import { requestUntilClosed } from '@switchmaster/test-support/keep-alive';
 import {
   eventually,
   selfSignedCertificate,
@@ -17,7 +20,7 @@ import {
 import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { getRedisToken } from '../src/index.ts';
+import { getRedisToken, getResolverToken } from '../src/index.ts';
 import { examples, loadApplication, page, runFile, type ExampleApplication } from './example-page.ts';
 
 const variables = parseEnv(/^```ini\n([^]*?)^```$/m.exec(page)?.[1] ?? '');
@@ -86,7 +89,7 @@ test('the cache, the queue, the counter, the probe and the metrics work across a
     expect(await old.command('TTL', 'app::price:tea')).toBeGreaterThan(0);
   });
   await shop.order('tea', '1');
-  await shop.counter.incr('sold');
+  await shop.redis.incr('sold');
   await eventually(async () => expect(await queueOf(app).getCompletedCount()).toBe(1));
 
   await cluster.failover();
@@ -95,7 +98,7 @@ test('the cache, the queue, the counter, the probe and the metrics work across a
   await shop.order('tea', '1');
   await shop.order('milk', '2');
 
-  expect(await shop.counter.incr('sold')).toBe(2);
+  expect(await shop.redis.incr('sold')).toBe(2);
   await eventually(async () => expect(await queueOf(app).getCompletedCount()).toBe(2));
   expect(await queueOf(app).getJobCountByTypes('waiting', 'active', 'completed')).toBe(2);
   const url = await app.getUrl();
@@ -107,9 +110,47 @@ test('the cache, the queue, the counter, the probe and the metrics work across a
   );
   const metrics = await fetch(`${url}/metrics`);
   expect(metrics.headers.get('content-type')).toContain('text/plain');
-  expect(await metrics.text()).toContain(
-    `switchmaster_master{master_name="mymaster",master_address="${master.address}"} 1`,
-  );
+  const text = await metrics.text();
+  expect(text).toContain(`switchmaster_master{master_name="mymaster",master_address="${master.address}"} 1`);
+  expect(text).toMatch(/^switchmaster_cache_misses_total\{master_name="mymaster",cache="app"\} [1-9]/m);
+  expect(text).toMatch(/^switchmaster_cache_breaker\{.*\} 1$/m);
+});
+
+test('the variables are read from `.env`, except in tests', async () => {
+  const { sentinels } = await startServers({ replicas: 1, sentinels: 1 });
+  const file = join(folder, '.env');
+  await writeFile(file, `REDIS_SENTINELS=${process.env['REDIS_SENTINELS']}\nCOMMAND_TIMEOUT_MS=20000`);
+  for (const name of ['REDIS_SENTINELS', 'COMMAND_TIMEOUT_MS']) vi.stubEnv(name, undefined);
+  const withFile = (code: string): string => code.replace('ignoreEnvFile', `envFilePath: '${file}', $&`);
+  await loadApplication(withFile);
+  expect(process.env['REDIS_SENTINELS']).toBeUndefined();
+
+  vi.stubEnv('NODE_ENV', 'production');
+  const app = await listen(await loadApplication(withFile));
+  expect(app.get<Resolver>(getResolverToken(), inAnyModule).topology.sentinels).toMatchObject([
+    { port: sentinels[0]?.port },
+  ]);
+  expect(app.get<Redis>(getRedisToken(), inAnyModule).options.commandTimeout).toBe(20_000);
+});
+
+test('a busy keep-alive client does not block the shutdown', async ({ signal }) => {
+  const cluster = await startServers({ replicas: 1, sentinels: 1 });
+  const app = await listen(await loadApplication());
+  const server = app.getHttpServer() as Server;
+  // Unlike Nest 10 and 11, Nest 12 closes such connections itself.
+  Object.assign(app.getHttpAdapter(), { markShuttingDown() {} });
+  const master = await cluster.master();
+  const close = server.close.bind(server);
+  vi.spyOn(server, 'close').mockImplementation((callback) => {
+    void cluster.thaw(master);
+    return close(callback);
+  });
+  await cluster.freeze(master);
+
+  const statuses = requestUntilClosed(`${await app.getUrl()}/ready`, signal);
+  await once(server, 'request');
+  await app.close();
+  expect((await statuses).length).toBeGreaterThan(0);
 });
 
 test('after a crash, only the producer times out, nothing is printed, and a retry adds one job', async () => {
@@ -145,6 +186,7 @@ test("the page's failover test passes", async () => {
   const bodies: (() => Promise<void>)[] = [];
   vi.stubGlobal('fromTest', {
     ...(await loadApplication()),
+    afterEach: onTestFinished,
     expect,
     test: (_name: string, body: () => Promise<void>) => bodies.push(body),
   });

@@ -15,13 +15,14 @@ import { MessagePattern, type ClientProxy } from '@nestjs/microservices';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { SkipThrottle } from '@nestjs/throttler';
 import { WebSocketGateway, WebSocketServer } from '@nestjs/websockets';
+import { closedPort } from '@switchmaster/test-support/closed-port';
 import {
   parseExamples,
   runExample,
   type Example,
   type ExampleResult,
 } from '@switchmaster/test-support/readme';
-import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
+import { eventually, startCluster, until, type Cluster } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { firstValueFrom, timeout } from 'rxjs';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
@@ -118,6 +119,62 @@ test('the throttler counts requests across applications', async () => {
   expect(Number(responses.at(-1)?.headers.get('retry-after'))).toSatisfy((s: number) => s > 0 && s <= 60);
 });
 
+/** Starts the throttler on its own deployment. Returns a function that sends a request, and returns its status. */
+async function startThrottler({ sentinels }: Pick<Cluster, 'sentinels'>): Promise<() => Promise<number>> {
+  const options = `sentinels: ${JSON.stringify(sentinels)}, logger: false, startupTimeoutMs: 500, shutdownTimeoutMs: 100,`;
+  const root = await run(rootModule, 'export { AppModule };', (code) =>
+    code.replace(/sentinels: .*/, options),
+  );
+  const imports = [root.exports['AppModule'] as Type, await moduleOf('ThrottlerModule', 'RateLimitModule')];
+  const url = await (await listen({ imports, controllers: [Hello] })).getUrl();
+  return async () => (await fetch(url)).status;
+}
+
+test('the throttler lets requests pass while Redis cannot answer, and keeps its count', async () => {
+  const own = await startCluster({ sentinels: 1, downAfterMs: 60_000 });
+  onTestFinished(() => own.stop());
+  const request = await startThrottler(own);
+  const statuses = new Set<number>();
+  const untilLimited = (): Promise<void> =>
+    eventually(async () => {
+      const status = await request();
+      statuses.add(status);
+      expect(status).toBe(429);
+    });
+  await untilLimited();
+
+  const first = await own.master();
+  await own.failover();
+  let isOver = false;
+  await Promise.all([
+    own.masterAfter(first).finally(() => (isOver = true)),
+    until(async () => statuses.add(await request()) && isOver, { timeoutMs: 60_000 }),
+  ]);
+  await untilLimited();
+  expect(statuses).toEqual(new Set([200, 429]));
+
+  const second = await own.settled();
+  await second.command('CONFIG', 'SET', 'min-replicas-to-write', 5);
+  expect(await request()).toBe(200);
+  await second.command('CONFIG', 'SET', 'min-replicas-to-write', 0);
+  await untilLimited();
+
+  await own.freeze(second);
+  expect(await request()).toBe(200);
+  await own.kill(second);
+  // The sentinels wait for a minute, so these requests do not wait for a new master.
+  for (let i = 0; i < 3; i++) expect(await request()).toBe(200);
+  await own.sentinelHandles[0]?.command('SENTINEL', 'SET', own.name, 'down-after-milliseconds', 1000);
+  await own.masterAfter(second);
+  await untilLimited();
+  expect(statuses).toEqual(new Set([200, 429]));
+}, 120_000);
+
+test('the throttler starts without Redis, and lets requests pass', async () => {
+  const request = await startThrottler({ sentinels: [{ host: '127.0.0.1', port: closedPort }] });
+  for (let i = 0; i < 11; i++) expect(await request()).toBe(200);
+});
+
 @WebSocketGateway()
 class Gateway {
   @WebSocketServer() server!: Pick<EventEmitter, 'on'> & { serverSideEmit(event: string): void };
@@ -208,7 +265,7 @@ test('the complete example is tested without Redis', async () => {
   await testing.init();
   const shop = testing.get(Shop);
   await shop.order('tea', '1');
-  expect([await shop.price('tea'), await shop.counter.incr('stock')]).toEqual([3, 42]);
+  expect([await shop.price('tea'), await shop.redis.incr('stock')]).toEqual([3, 42]);
 });
 
 test('every example was run', () => {
