@@ -12,6 +12,27 @@ export class Dashboard {
     await this.#page.locator(`[data-fault=${fault}][aria-disabled=false]`).click();
   }
 
+  async doubleClick(fault: string): Promise<void> {
+    // The pause lets a quick fault end between the clicks.
+    await this.#page.locator(`[data-fault=${fault}][aria-disabled=false]`).dblclick({ delay: 150 });
+  }
+
+  /** Switches a lane on or off. */
+  async toggle(lane: string, to: 'on' | 'off'): Promise<void> {
+    const row = `[data-lane=${lane}]`;
+    await this.#page.locator(`${row} [role=switch]`).click();
+    await this.#page.locator(to === 'on' ? `${row}:not(.off)` : `${row}.off`).waitFor();
+  }
+
+  /** Lost, Failed, Hung and Downtime of a baseline, in the card and in the table at the same instant. */
+  async numbers(lane: string, title: string): Promise<{ card: string[]; table: string[] }> {
+    return await this.#page.evaluate(`(() => {
+      const row = [...document.querySelectorAll('#verdict tbody tr')].find((tr) => tr.textContent.startsWith('${title}'));
+      const texts = (cells) => [...cells].map((cell) => cell.textContent).slice(-4);
+      return { card: texts(row.cells), table: texts(document.querySelector('[data-lane=${lane}]').cells) };
+    })()`);
+  }
+
   /** The node that the diagram shows the lanes connected to. */
   async master(): Promise<string> {
     return (await this.#page.locator('[data-traffic]').getAttribute('data-traffic')) ?? '';

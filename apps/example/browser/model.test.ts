@@ -1,132 +1,137 @@
-import type {
-  Fault,
-  FaultReport,
-  LaneState,
-  Phase,
-  PhaseMessage,
-  SamplesMessage,
-  Snapshot,
-  Topology,
-  Totals,
-  Verdict,
-  VerdictMessage,
+import {
+  type AccountMessage,
+  type ClientsState,
+  type Incident,
+  type LaneSample,
+  type LaneState,
+  maxSamples,
+  type Phase,
+  type PhaseMessage,
+  type Sample,
+  type Snapshot,
+  type Verdict,
 } from '../src/page/messages.ts';
 import { expect, test } from 'vitest';
-import { applyMessage, createModel, latestFailover, limits, type Model } from '../client/model.ts';
+import { applyMessage, createModel, latestFailover, type Model } from '../client/model.ts';
 import { type Mark, placeLabels } from '../client/label-layout.ts';
 import { overloadOf } from '../client/overload.ts';
 import { stepIndexOf, stepsOf } from '../client/phase-steps.ts';
-import { holds, lostWrites, throughput, within } from '../client/plot-data.ts';
-import { describeVerdict, type VerdictText } from '../client/verdict-text.ts';
+import { holds, lostWrites, plottedLanes, throughput, within } from '../client/plot-data.ts';
+import { describeVerdict } from '../client/verdict-text.ts';
+import { faultReport, laneState, topologyOf } from '../test/account-fixtures.ts';
 
-const [a, b] = ['127.0.0.1:1', '127.0.0.1:2'];
-const none: Totals = { acknowledged: 0, failed: 0, hung: 0, lost: 0, unverified: 0, longestGapMs: 0 };
+const kill = { name: 'kill', title: 'Kill', count: 1 } as const;
+const twoStops = { name: 'stop-sentinel', title: 'Stop', count: 2 } as const;
+const refusal = { title: 'Failover', reason: 'No replica.' };
+const noLosses = 'Kill: no writes lost with switchmaster.';
 
-test.each<{ verdict: Verdict; text: string }>([
+test.each<Partial<Snapshot> & { text: string }>([
+  { verdict: failingOver('waiting'), text: 'Kill: in progress Clients are waiting for the new master.' },
+  { verdict: failingOver('moved', { movedMs: 210 }), text: 'Clients moved after 210 ms. Verifying writes…' },
+  { verdict: failingOver('resumed'), text: 'The master is back. Verifying writes…' },
+  { verdict: failingOver('writing'), text: 'Clients keep writing. Verifying writes…' },
   {
-    verdict: { state: 'failing-over', fault: fault() },
-    text: 'Kill: in progress Clients are waiting for the new master.',
+    verdict: failingOver('no-majority', { faults: [kill, twoStops] }),
+    text: 'Kill + Stop (2 times): no failover is possible without a majority of the sentinels.',
   },
   {
-    verdict: { state: 'failing-over', fault: fault({ movedMs: 210, repaired: true }) },
-    text: 'Clients moved after 210 ms. Verifying writes…',
+    verdict: final(),
+    topology: topologyOf('b', 's2', 's3'),
+    text: 'If the master fails now, no failover is possible without a majority',
+  },
+  { verdict: final(), text: `${noLosses} The new master is b.` },
+  { verdict: final({ oldMaster: 'b' }), text: `${noLosses} The master has not changed.` },
+  {
+    verdict: final({ oldMaster: 'b', moves: 2 }),
+    text: 'b is the master again. The sentinels failed over 2 times. On a busy machine',
+  },
+  { verdict: final(), topology: topologyOf('a'), text: 'A later failover has made a the master.' },
+  { verdict: final({ lanes: [] }), text: 'Kill: no switchmaster lane was running.' },
+  { verdict: final({ refusal }), text: 'The new master is b. Failover was not possible: No replica.' },
+  {
+    verdict: { state: 'refused', incident: incident({ refusal }) },
+    text: 'Failover: not possible No replica.',
   },
   {
-    verdict: { state: 'failing-over', fault: fault({ repaired: true }) },
-    text: 'The master is back. Verifying writes…',
+    verdict: final({ faults: [{ ...kill, name: 'isolate' }] }),
+    lanes: [laneState({}, { lost: 1 })],
+    text: 'before it replicates it. The partition cut the master off in between',
   },
   {
-    verdict: { state: 'failing-over', fault: fault({ targetsMaster: false }) },
-    text: 'Clients keep writing. Verifying writes…',
+    verdict: final(),
+    lanes: [laneState({ title: 'ioredis alone', ours: false }, { hung: 9 })],
+    text: 'Still waiting for replies: ioredis alone.',
   },
-  {
-    verdict: { state: 'final', fault: fault(), master: b, lanes: [lane()] },
-    text: 'Kill: no writes lost with switchmaster. The new master is :2.',
-  },
-  {
-    verdict: { state: 'final', fault: fault({ repaired: true }), master: a, lanes: [lane()] },
-    text: 'Kill: no writes lost with switchmaster. The master has not changed.',
-  },
-  {
-    verdict: { state: 'refused', fault: fault({ report: { ...report('failed'), reason: 'No replica.' } }) },
-    text: 'Kill: not possible No replica.',
-  },
-])('a page that is opened late says: $text', ({ verdict, text }) => {
-  const { headline, details } = describeVerdict(createModel({ ...snapshot(), verdict }).verdict);
+])('a page that is opened late says: $text', ({ text, ...state }) => {
+  const { headline, details } = describeVerdict(modelOf(state));
   expect([headline, ...details].join(' ')).toContain(text);
 });
 
+test('an ordinary result needs no explanation', () => {
+  expect(describeVerdict(modelOf({ verdict: final({ moves: 1 }) }))).toMatchObject({
+    tone: 'good',
+    details: [],
+  });
+});
+
 test('an overloaded machine is reported instead of a healthy cluster, and beside a result', () => {
-  const textOf = (model: Model): VerdictText => describeVerdict(model.verdict, overloadOf(model));
-  const calm = createModel({ ...snapshot(), topology: { ...topology(a, true), configEpoch: 0 } });
-  const stalled = applyMessage(calm, { ...samples(1000, {}), stalled: true });
-  expect(textOf(applyMessage(calm, samples(1000, {}))).headline).toContain('healthy');
-  expect(textOf(stalled).headline).toContain('overloaded');
-  expect(textOf(applyMessage(stalled, samples(40_000, {}))).headline).toContain('healthy');
+  const calm = modelOf({ topology: { ...topologyOf('a'), configEpoch: 0 } });
+  const stalled = { ...calm, at: 1000, samples: [{ ...sample(1000), stalled: true }] };
+  expect(describeVerdict({ ...stalled, samples: [sample(1000)] }).headline).toContain('healthy');
+  expect(describeVerdict(stalled).headline).toContain('overloaded');
+  expect(describeVerdict({ ...stalled, at: 40_000 }).headline).toContain('healthy');
 
-  const failedOver = applyMessage(calm, { type: 'topology', topology: topology(b, true) });
-  expect(textOf(failedOver).details[0]).toContain('no fault was injected');
+  const failedOver = applyMessage(calm, { type: 'topology', topology: topologyOf('b') });
+  expect(describeVerdict(failedOver).details[0]).toContain('no fault was injected');
 
-  expect(overloadOf(applyMessage(stalled, failingOver()))).toBeUndefined();
-  expect(textOf(applyMessage(calm, failingOver({ stalled: true }))).details[0]).toContain('overloaded');
+  expect(overloadOf({ ...stalled, verdict: failingOver('waiting') })).toBeUndefined();
+  const verdict = failingOver('waiting', { stalled: true });
+  expect(describeVerdict({ ...calm, verdict }).details[0]).toContain('overloaded');
 });
 
 test('the verdict compares each baseline with the switchmaster lane of the same library, never with a sum', () => {
-  const result = (overrides: Partial<LaneState>, totals: Partial<Totals>): LaneState => ({
-    ...lane(),
-    ...overrides,
-    sinceFault: { ...none, ...totals },
+  const baseline = (library: 'ioredis' | 'node-redis'): Partial<LaneState> => ({
+    name: `${library}-sentinel`,
+    title: `${library} alone`,
+    ours: false,
+    baselineFor: library,
   });
   const lanes = [
-    result({ name: 'ioredis' }, { lost: 2, longestGapMs: 1400 }),
-    result({ name: 'node-redis' }, { lost: 3, failed: 1, longestGapMs: 1500 }),
-    result({ name: 'nestjs' }, { lost: 4, longestGapMs: 1400 }),
-    result({ name: 'cache-manager' }, {}),
-    result({ name: 'bullmq' }, { longestGapMs: 1600 }),
-    result(
-      { name: 'ioredis-sentinel', title: 'ioredis alone', ours: false, baselineFor: 'ioredis' },
-      { lost: 5, hung: 7, longestGapMs: 3900 },
-    ),
-    result(
-      {
-        name: 'node-redis-sentinel',
-        title: 'node-redis alone',
-        ours: false,
-        baselineFor: 'node-redis',
-        ratePerSecond: 200,
-      },
-      { lost: 6, longestGapMs: 4100 },
-    ),
+    laneState({ name: 'ioredis' }, { lost: 2, longestGapMs: 1400 }),
+    laneState({ name: 'node-redis' }, { lost: 3, failed: 1, longestGapMs: 1500 }),
+    laneState({ name: 'nestjs' }, { lost: 4, longestGapMs: 1400 }),
+    laneState({ name: 'cache-manager' }),
+    laneState({ name: 'bullmq' }, { longestGapMs: 1600 }),
+    laneState({ ...baseline('ioredis'), enabled: false }, { lost: 5, hung: 7, longestGapMs: 3900 }),
+    laneState({ ...baseline('node-redis'), ratePerSecond: 200 }, { lost: 6, longestGapMs: 4100 }),
   ];
-  expect(describeVerdict({ state: 'final', fault: fault(), master: b, lanes })).toEqual({
-    tone: 'bad',
-    headline: 'Kill: 3 of 5 switchmaster lanes lost writes. The new master is :2.',
-    details: [],
-    rows: [
-      ['ioredis with switchmaster', 2, 0, 0, 1400],
-      ['ioredis alone', 5, 0, 7, 3900],
-      ['node-redis with switchmaster at 100/s', 3, 1, 0, 1500],
-      ['node-redis alone at 200/s', 6, 0, 0, 4100],
-      ['nestjs with switchmaster', 4, 0, 0, 1400],
-      ['other switchmaster lanes, at most', 0, 0, 0, 1600],
-    ],
-  });
+  const verdict = final({ lanes: lanes.map(({ name }) => name) });
+  const { tone, headline, rows = [] } = describeVerdict(modelOf({ verdict, lanes }));
+  expect([tone, headline]).toEqual([
+    'bad',
+    'Kill: 3 of 5 switchmaster lanes lost writes. The new master is b.',
+  ]);
+  expect(
+    rows.map(({ label, totals }) => [label, totals.lost, totals.failed, totals.hung, totals.longestGapMs]),
+  ).toEqual([
+    ['ioredis with switchmaster', 2, 0, 0, 1400],
+    ['ioredis alone (now off)', 5, 0, 7, 3900],
+    ['node-redis with switchmaster at 100/s', 3, 1, 0, 1500],
+    ['node-redis alone at 200/s', 6, 0, 0, 4100],
+    ['nestjs with switchmaster', 4, 0, 0, 1400],
+    ['other switchmaster lanes, at most', 0, 0, 0, 1600],
+  ]);
 });
 
 test('a fault does not show the phases of the failover before it', () => {
-  const before = applyMessage(createModel(snapshot()), phase('moved', 10));
+  const before = applyMessage(modelOf(), phase('moved', 10));
   expect(latestFailover(before)).toHaveLength(1);
-  expect(latestFailover(applyMessage(before, failingOver({ begunAt: 100 })))).toEqual([]);
+  expect(latestFailover({ ...before, verdict: failingOver('waiting', { begunAt: 100 }) })).toEqual([]);
 });
 
-test('a result keeps its phases after a later failover, and names the current master', () => {
-  const verdict: Verdict = { state: 'final', fault: fault({ failover: 1 }), master: b, lanes: [] };
+test('a result keeps its phases after a later failover', () => {
   const phases = [phase('moved', 10), { ...phase('moved', 55_000), failover: 2 }];
-  expect(latestFailover(createModel({ ...snapshot(), verdict, phases }))).toEqual([phases[0]]);
-  expect(describeVerdict(verdict, undefined, b).details).toEqual([]);
-  expect(describeVerdict(verdict, undefined, a).details).toEqual([
-    'A later failover has made :1 the master.',
-  ]);
+  expect(latestFailover(modelOf({ verdict: final({ failover: 1 }), phases }))).toEqual([phases[0]]);
 });
 
 test("the chart's labels are in the order of their times in each failover", () => {
@@ -180,40 +185,45 @@ test.each([
 });
 
 test('a fault counts as running from begun to done', () => {
-  const begun = applyMessage(createModel(snapshot()), report('begun'));
+  const begun = applyMessage(modelOf(), faultReport('failover', 'begun'));
   expect(begun.running.map((each) => each.fault)).toEqual(['failover']);
-  expect(applyMessage(begun, report('done')).running).toEqual([]);
+  expect(applyMessage(begun, faultReport('failover', 'done')).running).toEqual([]);
 });
 
-test('keeps only the most recent samples', () => {
-  let model = createModel(snapshot());
-  for (let at = 1; at <= limits.samples + 5; at += 1) model = applyMessage(model, samples(at, {}));
-  expect(model.samples).toHaveLength(limits.samples);
-  expect(model.samples.at(-1)?.at).toBe(limits.samples + 5);
+test('keeps as many samples as the application', () => {
+  let model = modelOf();
+  for (let at = 1; at <= maxSamples + 5; at += 1) model = applyMessage(model, account(sample(at)));
+  expect(model.samples).toHaveLength(maxSamples);
+  expect(model.samples.at(-1)?.at).toBe(maxSamples + 5);
+});
+
+test('a changed sample replaces the earlier one', () => {
+  const before = modelOf({ samples: [sample(250), sample(500)] });
+  const { samples } = applyMessage(before, account(sample(250, { lost: 2 }), sample(750)));
+  expect(lostWrites(samples, 'ioredis')).toEqual([2, 0, 0]);
 });
 
 test('throughput is per second, and null for a disabled lane', () => {
-  const seen = [samples(250, { acknowledged: 0 }, 25), samples(500, {}, 50)];
+  const seen = [
+    sample(250, { acknowledged: 25 }),
+    sample(500, { failed: 50 }),
+    sample(750, { enabled: false }),
+  ];
   expect(throughput(seen, 'ioredis')).toEqual([
-    [250, 500],
-    [100, 200],
-    [null, null],
-  ]);
-  expect(throughput(seen, 'nestjs')).toEqual([
-    [250, 500],
-    [null, null],
-    [null, null],
+    [250, 500, 750],
+    [100, 0, null],
+    [null, 200, null],
   ]);
 });
 
-test('a lost write is plotted where it was acknowledged, unless that is before the first sample', () => {
-  const seen = [samples(500, {}), samples(750, {}), samples(1000, {}, 0, [100, 300, 600, 750])];
-  expect(lostWrites(seen, 'ioredis')).toEqual([1, 2, 0]);
-  expect(lostWrites(seen, 'nestjs')).toEqual([0, 0, 0]);
+test('a disabled lane is plotted only while its losses are in the time range', () => {
+  const lanes = [laneState({ enabled: false })];
+  expect(plottedLanes(lanes, [sample(250, { lost: 1 })])).toEqual(lanes);
+  expect(plottedLanes(lanes, [sample(250)])).toEqual([]);
 });
 
 test('includes one sample from before the time range', () => {
-  const seen = [1, 2, 3, 4].map((at) => samples(at, {}));
+  const seen = [1, 2, 3, 4].map((at) => sample(at));
   expect(within(seen, { from: 3, to: 4 }).map(({ at }) => at)).toEqual([2, 3, 4]);
   expect(within(seen, { from: 9, to: 10 })).toEqual([]);
 });
@@ -226,97 +236,44 @@ test.each([
   expect(holds([phase('hold', 10), phase(end, 20)], { from: 0, to: 99 })).toEqual([{ from: 10, to }]);
 });
 
-function snapshot(): Snapshot {
+function modelOf(overrides: Partial<Snapshot> = {}): Model {
+  const history = { faults: [], phases: [], sentinelEvents: [], faultReports: [] };
+  return createModel({ ...account(), type: 'snapshot', topology: topologyOf('b'), ...history, ...overrides });
+}
+
+function account(...samples: readonly Sample[]): AccountMessage {
+  return { type: 'account', at: 0, lanes: [laneState()], verdict: { state: 'idle' }, samples };
+}
+
+function incident(overrides: Partial<Incident>): Incident {
   return {
-    type: 'snapshot',
-    at: 0,
-    lanes: [lane()],
-    faults: [],
-    topology: topology(a, true),
-    verdict: { state: 'idle' },
-    samples: [],
-    phases: [],
-    sentinelEvents: [],
-    faultReports: [],
+    faults: [kill],
+    begunAt: 0,
+    oldMaster: 'a',
+    moves: 0,
+    stalled: false,
+    lanes: ['ioredis'],
+    ...overrides,
   };
 }
 
-function fault(overrides: Partial<Fault> = {}): Fault {
-  const progress = { targetsMaster: true, repaired: false, stalled: false };
-  return { report: report('done'), begunAt: 0, title: 'Kill', oldMaster: a, ...progress, ...overrides };
+function failingOver(clients: ClientsState, overrides: Partial<Incident> = {}): Verdict {
+  return { state: 'failing-over', clients, incident: incident(overrides) };
 }
 
-function failingOver(overrides: Partial<Fault> = {}): VerdictMessage {
-  return { type: 'verdict', verdict: { state: 'failing-over', fault: fault(overrides) } };
-}
-
-function lane(): LaneState {
-  return {
-    name: 'ioredis',
-    title: 'ioredis',
-    description: '',
-    ours: true,
-    kind: 'writes',
-    enabled: true,
-    ratePerSecond: 100,
-    maxPending: 1000,
-    totals: none,
-    sinceFault: none,
-  };
-}
-
-function topology(master: string, settled: boolean): Topology {
-  return {
-    at: 0,
-    name: 'mymaster',
-    phase: 'following',
-    master,
-    candidate: null,
-    configEpoch: 1,
-    minority: false,
-    settled,
-    obstacles: {},
-    nodes: [],
-    sentinels: [],
-  };
+function final(overrides: Partial<Incident> = {}): Verdict {
+  return { state: 'final', master: 'b', incident: incident(overrides) };
 }
 
 function phase(name: Phase, at: number): PhaseMessage {
-  return { type: 'phase', at, failover: 1, phase: name, node: b };
+  return { type: 'phase', at, failover: 1, phase: name, node: 'b' };
 }
 
 function mark(x: number, row: number): Mark {
   return { x, row, width: 30 };
 }
 
-function report(state: FaultReport['state'], at = 0): FaultReport {
-  return { type: 'fault', id: 1, at, fault: 'failover', targets: [a], state };
-}
-
-function samples(
-  at: number,
-  totals: Partial<Totals>,
-  acknowledged = 0,
-  lostAt: number[] = [],
-): SamplesMessage {
-  const sums = { ...none, ...totals };
-  return {
-    type: 'samples',
-    at,
-    intervalMs: 250,
-    stalled: false,
-    lanes: [
-      {
-        lane: 'ioredis',
-        acknowledged,
-        failed: 0,
-        lostAt,
-        pending: 0,
-        latency: null,
-        held: false,
-        totals: sums,
-        sinceFault: sums,
-      },
-    ],
-  };
+function sample(at: number, counts: Partial<LaneSample> = {}): Sample {
+  const lane = { lane: 'ioredis', enabled: true, acknowledged: 0, failed: 0, lost: 0, p99Ms: null } as const;
+  return { at, intervalMs: 250, stalled: false, lanes: [{ ...lane, ...counts }] };
 }

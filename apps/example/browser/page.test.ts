@@ -53,6 +53,10 @@ test('the page explains the product, the diagram, the phases and each column', a
   expect(await page.locator('#topology + .caption').innerText()).toMatch(
     /S1 .* sentinels.* epoch .*: a version number/,
   );
+  expect(await page.locator('#topology + .caption').innerText()).toContain(
+    'A stale master has been replaced',
+  );
+  expect(await page.locator('.caption:has(+ #plots)').innerText()).toMatch(/gray band.* red band/);
   expect(await page.locator('#phases figcaption').innerText()).toContain('Phases of the failover');
   expect(await page.locator('#phases small:visible').count()).toBe(7);
   const [, ...headings] = await page.locator('#lanes thead th').allInnerTexts();
@@ -68,6 +72,7 @@ test('each button says what it does, without a pointer', async () => {
 
 test('a planned failover moves the master in the diagram, and no switchmaster lane loses or fails a write', () =>
   retryOnStall(async () => {
+    await session.page.locator('#verdict:is([data-state=idle], [data-state=final])').waitFor();
     await dashboard.waitForReplicas();
     const old = await dashboard.master();
     await dashboard.press('failover');
@@ -131,6 +136,7 @@ test.each([
     if (fault === 'kill') await darkScreenshot();
     await dashboard.press(repair);
     await dashboard.waitForReplicas();
+    await dashboard.verdict();
   },
 );
 
@@ -204,8 +210,9 @@ test('a disabled button shows its reason for as long as the reason applies', asy
 
 test('a lane can be disabled and enabled', async () => {
   const { page } = session;
-  const toggle = page.locator('[data-lane=ioredis-sentinel] [role=switch]');
-  const plot = page.locator('[data-plot=ioredis-sentinel]');
+  // A lane with lost writes would keep its plot.
+  const toggle = page.locator('[data-lane=cache-manager] [role=switch]');
+  const plot = page.locator('[data-plot=cache-manager]');
   await toggle.click();
   await plot.waitFor({ state: 'detached' });
   expect(await toggle.isChecked()).toBe(false);
@@ -264,9 +271,9 @@ test('shows a lost connection and reconnects automatically', async () => {
 /** Retries, because the two tabs do not receive a message at the same instant. */
 async function expectSameAccount(tab: Page, expected: RegExp): Promise<void> {
   await eventually(async () => {
-    const account = await new Dashboard(tab).account();
+    const [account, original] = await Promise.all([new Dashboard(tab).account(), dashboard.account()]);
     expect(account).toMatch(expected);
-    expect(account).toBe(await dashboard.account());
+    expect(account).toBe(original);
   }, wait);
 }
 

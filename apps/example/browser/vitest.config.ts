@@ -9,6 +9,8 @@ const config: ViteUserConfig = defineConfig({
   test: {
     name: 'browser',
     include: ['*.test.{ts,js}'],
+    // An example that competes with another for the CPU would report an overload.
+    fileParallelism: false,
     testTimeout: 240_000,
     // Starting Nest, six servers and a browser is slow on a busy machine.
     hookTimeout: 180_000,

@@ -12,6 +12,8 @@ export function faultsView(host: HTMLElement): { render(model: Model, connected:
   const obstacles: Map<FaultName, string | undefined> = new Map();
   /** The disabled button whose reason is currently shown. */
   let explained: FaultName | undefined;
+  /** Changes as a fault makes progress, which outdates the error of a request. */
+  let progress = '';
 
   const showNote = (text: string) => {
     setText(note, text);
@@ -38,7 +40,10 @@ export function faultsView(host: HTMLElement): { render(model: Model, connected:
         html('strong', {}, fault.title),
         html('small', {}, fault.description),
       );
-      button.addEventListener('click', () => void press(fault));
+      button.addEventListener('click', ({ detail: clicks }) => {
+        // A fault can be over before the second click of a double-click.
+        if (clicks <= 1) void press(fault);
+      });
       buttons.set(fault.name, button);
     }
     const members = (repair: boolean) =>
@@ -52,7 +57,7 @@ export function faultsView(host: HTMLElement): { render(model: Model, connected:
   };
 
   return {
-    render({ faults, topology, running }, connected) {
+    render({ faults, topology, running, verdict }, connected) {
       if (buttons.size === 0) build(faults);
       // The application runs one fault or repair at a time.
       const inProgress = faults.find(({ name }) => running.some(({ fault }) => fault === name));
@@ -63,8 +68,10 @@ export function faultsView(host: HTMLElement): { render(model: Model, connected:
         button.setAttribute('aria-disabled', String(obstacle !== undefined));
         button.setAttribute('aria-busy', String(inProgress?.name === name));
       }
-      if (explained === undefined) return;
-      const reason = obstacles.get(explained);
+      const before = progress;
+      progress = `${inProgress?.name} ${verdict.state}`;
+      if (explained === undefined && progress === before) return;
+      const reason = explained && obstacles.get(explained);
       setText(note, reason ?? hint);
       if (reason === undefined) explained = undefined;
     },

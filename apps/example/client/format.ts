@@ -1,3 +1,5 @@
+import type { Totals } from '../src/page/messages.ts';
+
 const numbers = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
 
 /** `12,345`. */
@@ -8,6 +10,16 @@ export function formatCount(value: number): string {
 /** `92 ms`, `1,480 ms`. */
 export function formatDuration(ms: number): string {
   return `${formatCount(ms)} ms`;
+}
+
+/** `1,480 ms`, or `none`. */
+export function formatDowntime(ms: number): string {
+  return ms === 0 ? 'none' : formatDuration(ms);
+}
+
+/** Why a lane's writes have failed, or an empty string. */
+export function formatFailure({ lastFailure }: Totals): string {
+  return lastFailure === undefined ? '' : `Last error: ${lastFailure}`;
 }
 
 /** `14:03:22.071`, in the browser's time zone. */

@@ -2,7 +2,7 @@ import type { LaneName, LaneState, Totals } from '../src/page/messages.ts';
 import type { Model } from './model.ts';
 import { setLane } from './api.ts';
 import { type Attributes, html, setText } from './dom.ts';
-import { formatCount, formatDuration } from './format.ts';
+import { formatCount, formatDowntime, formatFailure } from './format.ts';
 
 export type Period = 'sinceFault' | 'totals';
 
@@ -72,7 +72,8 @@ export function lanesView(host: HTMLElement): {
   const note = html('p', { class: 'note', role: 'status' });
   let period: Period = 'sinceFault';
   let shown: readonly LaneState[] = [];
-  let isVerifying = false;
+  /** The lanes whose result is not known yet. */
+  let verifying: readonly LaneName[] = [];
 
   const request = async (lane: LaneName, change: Parameters<typeof setLane>[1]) => {
     setText(note, '');
@@ -94,14 +95,15 @@ export function lanesView(host: HTMLElement): {
   };
 
   const update = () => {
-    for (const lane of shown) rows.get(lane.name)?.update(lane, lane[period], isVerifying && lane.enabled);
+    for (const lane of shown) rows.get(lane.name)?.update(lane, lane[period], verifying.includes(lane.name));
   };
 
   return {
     render({ lanes, verdict }, connected) {
       if (rows.size === 0) build(lanes);
       shown = lanes;
-      isVerifying = verdict.state === 'failing-over' || verdict.state === 'checking';
+      const isOpen = verdict.state === 'failing-over' || verdict.state === 'checking';
+      verifying = isOpen ? verdict.incident.lanes : [];
       update();
       for (const lane of rows.values()) lane.enable(connected);
     },
@@ -143,10 +145,6 @@ function legend(): HTMLDListElement {
   return html('dl', { id: 'columns' }, ...entries);
 }
 
-function formatDowntime(ms: number): string {
-  return ms === 0 ? 'none' : formatDuration(ms);
-}
-
 function laneRow(
   { name, title, description }: LaneState,
   request: (change: { enabled?: boolean; ratePerSecond?: number }) => void,
@@ -158,6 +156,7 @@ function laneRow(
     if (rate.reportValidity()) request({ ratePerSecond: rate.valueAsNumber });
   });
 
+  const failure = html('small', { class: 'failure' });
   const text = html(
     'span',
     { class: 'lane-label' },
@@ -168,7 +167,7 @@ function laneRow(
   const cells = columns.map(({ key, heading }) => cell({ 'data-label': heading, 'data-key': key }, ''));
   const element = row(
     { 'data-lane': name },
-    html('th', { role: 'rowheader', scope: 'row' }, label),
+    html('th', { role: 'rowheader', scope: 'row' }, label, failure),
     cell({ 'data-label': 'Per second' }, rate),
     ...cells,
   );
@@ -178,6 +177,7 @@ function laneRow(
     update({ enabled, ratePerSecond }: LaneState, totals: Totals, isVerifying: boolean) {
       toggle.checked = enabled;
       element.classList.toggle('off', !enabled);
+      setText(failure, formatFailure(totals));
       // Do not overwrite the field while the user is typing.
       if (document.activeElement !== rate) rate.value = String(ratePerSecond);
       columns.forEach((column, i) => {

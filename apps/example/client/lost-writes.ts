@@ -1,4 +1,4 @@
-import type { LaneName, SamplesMessage } from '../src/page/messages.ts';
+import type { LaneName, Sample } from '../src/page/messages.ts';
 import type uPlot from 'uplot';
 import { setText } from './dom.ts';
 import { formatCount } from './format.ts';
@@ -12,7 +12,7 @@ import { lostWrites } from './plot-data.ts';
 export function drawLostWrites(
   plot: uPlot,
   label: HTMLElement,
-  samples: readonly SamplesMessage[],
+  samples: readonly Sample[],
   lane: LaneName,
 ): void {
   const { ctx, bbox, root } = plot;

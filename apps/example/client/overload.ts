@@ -12,6 +12,6 @@ export function overloadOf({ at, samples, topology, verdict }: Model): string | 
   const hasStalled =
     verdict.state === 'idle'
       ? samples.some((one) => one.stalled && one.at >= at - windowMs)
-      : verdict.fault.stalled;
+      : verdict.incident.stalled;
   return hasStalled ? 'The application was stalled for more than half a second.' : undefined;
 }

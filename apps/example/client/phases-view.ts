@@ -1,4 +1,4 @@
-import type { Phase } from '../src/page/messages.ts';
+import type { Incident, Phase } from '../src/page/messages.ts';
 import { html } from './dom.ts';
 import { formatDuration } from './format.ts';
 import { latestFailover, type Model } from './model.ts';
@@ -20,21 +20,31 @@ export function phasesView(host: HTMLElement): { render(model: Model): void } {
   const caption = html('figcaption');
   const list = html('ol');
   host.append(caption, list);
-  let shown: Model | undefined;
+  let shownKey = '';
 
   return {
     render(model) {
-      if (shown?.phases === model.phases && shown.verdict === model.verdict) return;
-      shown = model;
+      const { verdict } = model;
       const phases = latestFailover(model);
-      const fault = model.verdict.state === 'idle' ? undefined : model.verdict.fault;
-      const origin = fault || phases.length === 0 ? 'the fault' : 'the first phase';
-      const since = fault?.begunAt ?? Math.min(...phases.map(({ at }) => at));
-      caption.textContent = `Phases of the failover, with the time since ${origin}`;
+      const key = JSON.stringify([phases, verdict]);
+      if (key === shownKey) return;
+      shownKey = key;
+      const incident = verdict.state === 'idle' ? undefined : verdict.incident;
+      const since = incident?.begunAt ?? Math.min(...phases.map(({ at }) => at));
+      caption.textContent = captionOf(incident, phases.length > 0);
       list.replaceChildren(...stepsOf(phases).map((step) => item(step, since)));
-      host.hidden = phases.length === 0 && fault !== undefined && (!fault.targetsMaster || fault.repaired);
+      const isWaiting = 'clients' in verdict && verdict.clients === 'waiting';
+      host.hidden = phases.length === 0 && incident !== undefined && !isWaiting;
     },
   };
+}
+
+function captionOf(incident: Incident | undefined, hasPhases: boolean): string {
+  if (!incident)
+    return `Phases of the failover, with the time since the ${hasPhases ? 'first phase' : 'fault'}`;
+  const failover = incident.moves > 1 ? 'last failover' : 'failover';
+  const faults = incident.faults.reduce((sum, { count }) => sum + count, 0);
+  return `Phases of the ${failover}, with the time since the ${faults > 1 ? 'first fault' : 'fault'}`;
 }
 
 function item({ phase, at }: Step, since: number): HTMLLIElement {

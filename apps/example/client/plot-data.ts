@@ -1,9 +1,9 @@
-import type { LaneName, LaneSample, PhaseMessage, SamplesMessage } from '../src/page/messages.ts';
+import type { LaneName, LaneSample, LaneState, PhaseMessage, Sample } from '../src/page/messages.ts';
 
 /** A time range in Unix milliseconds. */
 export type Span = { from: number; to: number };
 
-export function within(samples: readonly SamplesMessage[], { from }: Span): readonly SamplesMessage[] {
+export function within(samples: readonly Sample[], { from }: Span): readonly Sample[] {
   const first = samples.findIndex(({ at }) => at >= from);
   // Include one earlier sample, so that the line starts at the left edge.
   return first === -1 ? [] : samples.slice(Math.max(0, first - 1));
@@ -13,13 +13,15 @@ export function within(samples: readonly SamplesMessage[], { from }: Span): read
  * Timestamps, acknowledged per second, and failed per second. `null` if the lane was off or nothing failed.
  */
 export function throughput(
-  samples: readonly SamplesMessage[],
+  samples: readonly Sample[],
   lane: LaneName,
 ): [number[], (number | null)[], (number | null)[]] {
   const perSecond = samples.map((message) => {
     const sample = sampleOf(message, lane);
     const factor = 1000 / message.intervalMs;
-    return sample && { acknowledged: sample.acknowledged * factor, failed: sample.failed * factor };
+    return sample?.enabled
+      ? { acknowledged: sample.acknowledged * factor, failed: sample.failed * factor }
+      : undefined;
   });
   return [
     samples.map(({ at }) => at),
@@ -29,29 +31,23 @@ export function throughput(
 }
 
 /** For each sample, how many of the writes that were acknowledged in its interval were later found to be lost. */
-export function lostWrites(samples: readonly SamplesMessage[], lane: LaneName): number[] {
-  const [first] = samples;
-  const from = first ? first.at - first.intervalMs : 0;
-  const times = samples
-    .flatMap((message) => sampleOf(message, lane)?.lostAt ?? [])
-    .filter((at) => at > from)
-    .sort((a, b) => a - b);
-  let next = 0;
-  return samples.map(({ at }) => {
-    const start = next;
-    while ((times[next] ?? Infinity) <= at) next += 1;
-    return next - start;
-  });
+export function lostWrites(samples: readonly Sample[], lane: LaneName): number[] {
+  return samples.map((sample) => sampleOf(sample, lane)?.lost ?? 0);
+}
+
+/** The enabled lanes, and the disabled ones that have lost writes in these samples. */
+export function plottedLanes(lanes: readonly LaneState[], samples: readonly Sample[]): LaneState[] {
+  return lanes.filter(({ name, enabled }) => enabled || lostWrites(samples, name).some((lost) => lost > 0));
 }
 
 /** The 99th percentile of each lane's latencies. `null`: nothing was acknowledged. */
 export function latencies(
-  samples: readonly SamplesMessage[],
+  samples: readonly Sample[],
   lanes: readonly LaneName[],
 ): [number[], ...(number | null)[][]] {
   return [
     samples.map(({ at }) => at),
-    ...lanes.map((lane) => samples.map((message) => sampleOf(message, lane)?.latency?.p99Ms ?? null)),
+    ...lanes.map((lane) => samples.map((message) => sampleOf(message, lane)?.p99Ms ?? null)),
   ];
 }
 
@@ -69,6 +65,6 @@ export function holds(phases: readonly PhaseMessage[], { to }: Span): Span[] {
     });
 }
 
-function sampleOf({ lanes }: SamplesMessage, lane: LaneName): LaneSample | undefined {
+function sampleOf({ lanes }: Sample, lane: LaneName): LaneSample | undefined {
   return lanes.find((sample) => sample.lane === lane);
 }

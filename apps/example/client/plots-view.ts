@@ -3,7 +3,7 @@ import type { Model } from './model.ts';
 import { html } from './dom.ts';
 import { latencyPlot, phasePlot, type Plot, type PlotData, throughputPlot } from './plots.ts';
 import { clearColorCache } from './palette.ts';
-import { within } from './plot-data.ts';
+import { plottedLanes, within } from './plot-data.ts';
 
 /**
  * One throughput plot per lane (a client under constant load) and a combined latency plot, on a shared time
@@ -34,7 +34,7 @@ export function plotsView(host: HTMLElement): {
     const to = shown.samples.at(-1)?.at ?? shown.at;
     const span = { from: to - spanMs, to };
     data = { span, samples: within(shown.samples, span), phases: shown.phases };
-    layOut(shown.lanes.filter(({ enabled }) => enabled));
+    layOut(plottedLanes(shown.lanes, data.samples));
     for (const plot of plots) plot.draw();
   };
 

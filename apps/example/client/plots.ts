@@ -1,4 +1,4 @@
-import type { LaneName, LaneState, PhaseMessage, SamplesMessage } from '../src/page/messages.ts';
+import type { LaneName, LaneState, PhaseMessage, Sample } from '../src/page/messages.ts';
 import uPlot from 'uplot';
 import { html, setText } from './dom.ts';
 import { formatCount, formatDuration } from './format.ts';
@@ -8,7 +8,7 @@ import { labelsHeight, phaseLines } from './phase-lines.ts';
 import { latencies, type Span, throughput } from './plot-data.ts';
 
 /** The input of all plots. */
-export type PlotData = { span: Span; samples: readonly SamplesMessage[]; phases: readonly PhaseMessage[] };
+export type PlotData = { span: Span; samples: readonly Sample[]; phases: readonly PhaseMessage[] };
 
 /** One plot, which fills the width of its container. */
 export type Plot = { draw(): void; resize(width: number): void; destroy(): void };

@@ -1,37 +1,53 @@
 import { html } from './dom.ts';
-import { formatCount, formatDuration } from './format.ts';
+import { formatCount, formatDowntime, formatFailure } from './format.ts';
 import type { Model } from './model.ts';
-import { overloadOf } from './overload.ts';
-import { describeVerdict, type Row } from './verdict-text.ts';
+import type { Row } from './verdict-rows.ts';
+import { describeVerdict } from './verdict-text.ts';
 
-/** Shows the result of the last fault. */
+const headings = ['Lane', 'Lost', 'Failed', 'Hung', 'Downtime'];
+
+/** Shows the result of the last incident. */
 export function verdictView(host: HTMLElement): { render(model: Model): void } {
-  let shownKey = '';
+  // Screen readers announce every redraw of the status, so the running counts are outside it.
+  const status = html('div', { role: 'status' });
+  const body = html('tbody');
+  const results = table(body);
+  host.append(status, results);
 
   return {
     render(model) {
-      const text = describeVerdict(model.verdict, overloadOf(model), model.topology.master);
+      const { tone, headline, details, rows = [] } = describeVerdict(model);
       host.dataset['state'] = model.verdict.state;
-      // Screen readers announce every redraw.
-      const key = JSON.stringify(text);
-      if (key === shownKey) return;
-      shownKey = key;
-      host.dataset['tone'] = text.tone;
-      host.replaceChildren(
-        html('p', { class: 'headline' }, text.headline),
-        ...text.details.map((each) => html('p', {}, each)),
-      );
-      if (text.rows?.length) host.append(table(text.rows));
+      host.dataset['tone'] = tone;
+      redraw(status, [
+        html('p', { class: 'headline' }, headline),
+        ...details.map((each) => html('p', {}, each)),
+      ]);
+      redraw(body, rows.flatMap(rowElements));
+      results.hidden = rows.length === 0;
     },
   };
 }
 
-function table(rows: readonly Row[]): HTMLTableElement {
-  const head = ['Lane', 'Lost', 'Failed', 'Hung', 'Downtime'].map((title) => html('th', {}, title));
-  const body = rows.map(([lane, lost, failed, hung, ms]) => {
-    const counts = [lost, failed, hung].map((n) => html('td', { class: n > 0 && 'bad' }, formatCount(n)));
-    return html('tr', {}, html('th', { scope: 'row' }, lane), ...counts, html('td', {}, formatDuration(ms)));
-  });
+/** Does not touch the DOM if the children are unchanged. */
+function redraw(parent: Element, children: readonly Element[]): void {
+  const isSame = (child: Element, i: number): boolean => child.isEqualNode(parent.children.item(i));
+  if (children.length !== parent.children.length || !children.every(isSame))
+    parent.replaceChildren(...children);
+}
+
+function table(body: HTMLElement): HTMLTableElement {
+  const head = headings.map((title) => html('th', {}, title));
   const caption = html('caption', {}, html('a', { href: '#columns' }, 'What the columns mean'));
-  return html('table', {}, caption, html('thead', {}, html('tr', {}, ...head)), html('tbody', {}, ...body));
+  return html('table', { hidden: true }, caption, html('thead', {}, html('tr', {}, ...head)), body);
+}
+
+/** The reason for failed writes has its own row, because the first column is narrow on a phone. */
+function rowElements({ label, totals }: Row): HTMLTableRowElement[] {
+  const { lost, failed, hung, longestGapMs } = totals;
+  const counts = [lost, failed, hung].map((n) => html('td', { class: n > 0 && 'bad' }, formatCount(n)));
+  const downtime = html('td', {}, formatDowntime(longestGapMs));
+  const row = html('tr', {}, html('th', { scope: 'row' }, label), ...counts, downtime);
+  const reason = html('td', { class: 'failure', colspan: headings.length }, formatFailure(totals));
+  return failed > 0 ? [row, html('tr', {}, reason)] : [row];
 }

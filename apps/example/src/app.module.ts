@@ -2,6 +2,7 @@ import { type DynamicModule, Module } from '@nestjs/common';
 import { ConfigModule } from '@nestjs/config';
 import { formatAddress } from '@switchmaster/core';
 import type { Cluster } from '@switchmaster/testing';
+import { AccountService } from './account/account-service.ts';
 import { FailoverMonitor } from './cluster/failover-monitor.ts';
 import { FaultService } from './cluster/fault-service.ts';
 import { TestCluster } from './cluster/test-cluster.ts';
@@ -18,7 +19,6 @@ import { EventStream } from './page/event-stream.ts';
 import { PageEvents } from './page/page-events.ts';
 import { PageController } from './page/page.controller.ts';
 import { Snapshots } from './page/snapshots.ts';
-import { VerdictMonitor } from './verdict/verdict-monitor.ts';
 
 /** The imports are what a real application needs. The providers generate load, inject faults and feed the page. */
 @Module({})
@@ -49,7 +49,7 @@ export class AppModule {
         TopologyMonitor,
         FailoverMonitor,
         FaultService,
-        VerdictMonitor,
+        AccountService,
         PageEvents,
         EventStream,
         Snapshots,

@@ -3,6 +3,7 @@ import { eventually, until, type Observer } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import {
   waitForProgress,
+  waitForResult,
   waitForVerification,
   switchmasterLanes,
   injectFault,
@@ -41,6 +42,7 @@ afterAll(async () => {
 
 test.each(faults)('$fault: the switchmaster lanes continue on a new master', async ({ fault, state }) => {
   const { page } = running;
+  await waitForResult(page);
   await until(() => page.topology?.settled, { timeoutMs: 30_000 });
   const { topology: before } = await page.state();
   const loopDelay = monitorEventLoopDelay();

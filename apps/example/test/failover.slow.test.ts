@@ -5,6 +5,7 @@ import { EmailsProcessor } from '../src/features/emails/emails.processor.ts';
 import type { LaneState, Snapshot } from '../src/page/messages.ts';
 import {
   waitForProgress,
+  waitForResult,
   waitForVerification,
   switchmasterLaneNames,
   switchmasterLanes,
@@ -68,6 +69,7 @@ test('a planned failover loses no write in the switchmaster lanes, but some in t
       expect(status).toBe(200);
       await until(() => (page.totals.get('ioredis-sentinel')?.acknowledged ?? 0) > 20);
       await running.example.cluster.settled();
+      await waitForResult(page);
       const { topology: before } = await page.state();
 
       await injectFault(page, 'failover');
@@ -86,7 +88,7 @@ test('a planned failover loses no write in the switchmaster lanes, but some in t
       assertLossless(seen, await switchmasterLanes(page));
       const { lanes, verdict } = await page.state();
       expect(verdict).toMatchObject({
-        fault: { oldMaster: before.master, movedMs: expect.any(Number) as number },
+        incident: { oldMaster: before.master, movedMs: expect.any(Number) as number },
       });
       const baseline = lanes.find(({ name }) => name === 'ioredis-sentinel');
       expect(baseline?.sinceFault.lost).toBeGreaterThan(0);

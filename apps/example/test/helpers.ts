@@ -54,6 +54,13 @@ export async function injectFault(page: PageClient, fault: string): Promise<void
   });
 }
 
+/** Resolves when the last fault has its result, so that the next one is counted on its own. */
+export async function waitForResult(page: PageClient): Promise<void> {
+  const hasResult = async (): Promise<boolean> =>
+    ['idle', 'final'].includes((await page.state()).verdict.state);
+  await until(hasResult, { timeoutMs: 60_000, intervalMs: 250 });
+}
+
 /** Resolves when all writes acknowledged so far have been verified. */
 export async function waitForVerification(page: PageClient): Promise<void> {
   const { lanes } = await page.state();

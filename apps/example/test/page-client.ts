@@ -86,14 +86,8 @@ export class PageClient implements AsyncDisposable {
   }
 
   #onMessage(message: PageMessage): void {
-    if (message.type === 'snapshot') {
-      this.#snapshots += 1;
-      this.#topology = message.topology;
-      for (const { name, totals } of message.lanes) this.totals.set(name, totals);
-    } else if (message.type === 'topology') {
-      this.#topology = message.topology;
-    } else if (message.type === 'samples') {
-      for (const { lane, totals } of message.lanes) this.totals.set(lane, totals);
-    }
+    if (message.type === 'snapshot') this.#snapshots += 1;
+    if ('topology' in message) this.#topology = message.topology;
+    if ('lanes' in message) for (const { name, totals } of message.lanes) this.totals.set(name, totals);
   }
 }

@@ -46,7 +46,7 @@ function whyNotReplaceable({ master, nodes, sentinels }: ClusterState, fault: Fa
   const node = nodes.find(({ address }) => address === master);
   if (!node) return { obstacle: 'There is currently no master.' };
   if (!isHealthy(node)) return { obstacle: `${master} is down or isolated.` };
-  if (fault !== 'failover' && sentinels.filter(isHealthy).length <= sentinels.length / 2)
+  if (fault !== 'failover' && !hasMajority(sentinels))
     return {
       obstacle: 'A failover needs a majority of the sentinels, so start the stopped ones first.',
     };
@@ -62,7 +62,11 @@ function targetsOr(servers: readonly Server[], obstacle: string): Plan {
   return servers.length > 0 ? { targets: servers.map(({ address }) => address) } : { obstacle };
 }
 
-function isHealthy({ state, isolated }: Server): boolean {
+export function hasMajority(sentinels: readonly SentinelView[]): boolean {
+  return sentinels.filter(isHealthy).length > sentinels.length / 2;
+}
+
+export function isHealthy({ state, isolated }: Server): boolean {
   return state === 'running' && !isolated;
 }
 

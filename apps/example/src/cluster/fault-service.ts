@@ -1,5 +1,4 @@
 import { ConflictException, Inject, Injectable, NotFoundException } from '@nestjs/common';
-import { LoadGenerator } from '../load/load-generator.ts';
 import type { FaultName, FaultInfo, FaultReport } from '../page/messages.ts';
 import { PageEvents } from '../page/page-events.ts';
 import { faultCatalog } from './fault-catalog.ts';
@@ -12,7 +11,6 @@ import { TopologyMonitor } from './topology-monitor.ts';
 export class FaultService {
   readonly #testCluster: TestCluster;
   readonly #topology: TopologyMonitor;
-  readonly #load: LoadGenerator;
   readonly #events: PageEvents;
   #lastId = 0;
   #inProgress: FaultInfo | undefined;
@@ -20,12 +18,10 @@ export class FaultService {
   constructor(
     @Inject(TestCluster) testCluster: TestCluster,
     @Inject(TopologyMonitor) topology: TopologyMonitor,
-    @Inject(LoadGenerator) load: LoadGenerator,
     @Inject(PageEvents) events: PageEvents,
   ) {
     this.#testCluster = testCluster;
     this.#topology = topology;
-    this.#load = load;
     this.#events = events;
   }
 
@@ -51,10 +47,10 @@ export class FaultService {
       return message;
     };
     this.#inProgress = info;
-    if (!info.repair) this.#load.recordFault();
     publish({ state: 'begun' });
     try {
-      await this.#apply(info.name, targets);
+      // Whoever receives the outcome must not see a check from before the fault had taken effect.
+      await this.#apply(info.name, targets).finally(() => this.#topology.markUnsettled());
       return publish({ state: 'done' });
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
@@ -62,7 +58,6 @@ export class FaultService {
       throw new ConflictException(reason, { cause: error });
     } finally {
       this.#inProgress = undefined;
-      this.#topology.markUnsettled();
     }
   }
 

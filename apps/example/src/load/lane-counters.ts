@@ -1,4 +1,4 @@
-import type { Totals } from '../page/messages.ts';
+import type { LaneState, Totals } from '../page/messages.ts';
 import { LongestGap } from './longest-gap.ts';
 
 export type CounterName = 'acknowledged' | 'failed' | 'lost' | 'hits' | 'misses';
@@ -20,6 +20,7 @@ const replicationMs = 1000;
  * fault.
  */
 export class LaneCounters {
+  readonly #kind: LaneState['kind'];
   readonly #total = zeroCounts();
   #sinceFault = zeroCounts();
   #faultAt = 0;
@@ -27,6 +28,12 @@ export class LaneCounters {
   readonly #acknowledgedGap = new LongestGap();
   /** Between writes that passed verification, by the Unix times of the write log. The downtime is the longer of the two. */
   readonly #verifiedGap = new LongestGap();
+  /** The Unix times at which the lane was started, until verification has reached them. */
+  readonly #starts: number[] = [];
+
+  constructor(kind: LaneState['kind']) {
+    this.#kind = kind;
+  }
 
   count(counter: CounterName): void {
     for (const counts of this.#both) counts[counter] += 1;
@@ -53,6 +60,7 @@ export class LaneCounters {
       this.#total.lost += 1;
       if (at > this.#faultAt - replicationMs) this.#sinceFault.lost += 1;
     }
+    while ((this.#starts[0] ?? Infinity) <= at) this.#verifiedGap.restartAt(this.#starts.shift() ?? at);
     this.#verifiedGap.extendTo(at, at > this.#faultAt);
     if (!isLost) this.#verifiedGap.restartAt(at);
   }
@@ -67,14 +75,15 @@ export class LaneCounters {
 
   /** The time during which the lane was disabled or connecting is not a gap. */
   recordStart(): void {
-    this.#verifiedGap.restartAt(Date.now());
+    this.#starts.push(Date.now());
     this.#acknowledgedGap.restartAt(performance.now());
   }
 
   /** Discards the gaps so far. */
   resetGaps(): void {
     this.#acknowledgedGap.totalMs = this.#verifiedGap.totalMs = 0;
-    this.recordStart();
+    this.#verifiedGap.restartAt(Date.now());
+    this.#acknowledgedGap.restartAt(performance.now());
   }
 
   updateGap(): void {
@@ -82,14 +91,14 @@ export class LaneCounters {
   }
 
   /** The counts, combined with the current numbers of hung and unverified operations. */
-  totals({ hung, unverified }: Pick<Totals, 'hung' | 'unverified'>, kind: 'writes' | 'cache'): LaneTotals {
+  totals({ hung, unverified }: Pick<Totals, 'hung' | 'unverified'>): LaneTotals {
     const toTotals = ({ hits, misses, ...counts }: Counts, period: 'totalMs' | 'sinceFaultMs'): Totals => ({
       ...counts,
       longestGapMs: Math.max(this.#acknowledgedGap[period], this.#verifiedGap[period]),
       hung,
       // Writes are verified oldest first, so any further unverified writes are from before the fault.
       unverified: Math.min(unverified, counts.acknowledged),
-      ...(kind === 'cache' ? { cache: { hits, misses } } : {}),
+      ...(this.#kind === 'cache' ? { cache: { hits, misses } } : {}),
     });
     return {
       totals: toTotals(this.#total, 'totalMs'),

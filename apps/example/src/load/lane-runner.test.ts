@@ -33,21 +33,22 @@ test('counts acknowledged and failed operations, in total and since the last fau
     totals: { acknowledged: 10, failed: 5, hung: 0 },
     sinceFault: { acknowledged: 0, failed: 5, hung: 0 },
   });
-  expect(runner.sample(false)).toMatchObject({ acknowledged: 10, failed: 5, pending: 0 });
-  expect(runner.sample(false)).toMatchObject({ acknowledged: 0, failed: 0, latency: null });
+  expect(runner.sample()).toMatchObject({ acknowledged: 10, failed: 5 });
+  expect(runner.sample()).toMatchObject({ acknowledged: 0, failed: 0, p99Ms: null });
   runner.stop();
 });
 
 test('operations without a reply count as hung, up to maxPending, and the gap grows', async () => {
-  const runner = lane(() => new Promise(() => {}));
+  const operate = vi.fn<() => Promise<void>>(() => new Promise(() => {}));
+  const runner = lane(operate);
   await runner.start();
   await vi.advanceTimersByTimeAsync(10_000);
+  expect(operate).toHaveBeenCalledTimes(60);
   const { totals } = runner.state();
-  expect(runner.sample(true)).toMatchObject({ pending: 60, held: true });
   expect(totals).toMatchObject({ acknowledged: 0, failed: 0, longestGapMs: 10_000 });
   expect(totals.hung).toBeGreaterThanOrEqual(49);
   runner.stop();
-  expect(runner.sample(false)).toMatchObject({ pending: 0, totals: { hung: 0 } });
+  expect(runner.state().totals.hung).toBe(0);
 });
 
 test('the time to connect is no downtime', async () => {
@@ -132,8 +133,8 @@ test('a lost write counts for the last fault only if it was acknowledged around 
 
 test('the next sample tells when the lost writes were acknowledged', async () => {
   const runner = await afterVerifying([-300, -200, -100].map((ms) => [ms, ms === -200]));
-  expect(runner.sample(false).lostAt).toEqual([Date.now() - 300, Date.now() - 100]);
-  expect(runner.sample(false).lostAt).toEqual([]);
+  expect(runner.sample().lostAt).toEqual([Date.now() - 300, Date.now() - 100]);
+  expect(runner.sample().lostAt).toEqual([]);
 });
 
 test('unverified writes from before the last fault do not count for it', async () => {
@@ -156,6 +157,28 @@ test('writes that are acknowledged but lost count as downtime', async () => {
   expect(runner.state().sinceFault).toMatchObject({ lost: 2, longestGapMs: 300 });
 });
 
+test('lost writes count as downtime even if the lane is started again before they are verified', async () => {
+  const start = async ({ writeLog }: WorkloadContext): Promise<RunningWorkload> => ({
+    operate: async () => writeLog.add({ key: '', value: '', acknowledged: true, at: Date.now() }),
+    close: () => {},
+  });
+  const verify: Workload['verify'] = async (writes) => writes.map((_, i) => i >= 10);
+  const runner = new LaneRunner(
+    title,
+    { kind: 'writes', ratePerSecond: 10, maxPending: 60, start, verify },
+    recorder,
+  );
+  runner.recordFault();
+  for (let run = 0; run < 2; run += 1) {
+    await runner.start();
+    await vi.advanceTimersByTimeAsync(1000);
+    runner.stop();
+    await vi.advanceTimersByTimeAsync(5000);
+  }
+  await runner.verify(Infinity, { command: async () => null }, new AbortController().signal);
+  expect(runner.state().sinceFault).toMatchObject({ lost: 10, longestGapMs: 1000 });
+});
+
 test('a cache lane counts hits, misses and outdated reads', async () => {
   const runner = lane(async ({ count }) => {
     count('hits');
@@ -164,6 +187,6 @@ test('a cache lane counts hits, misses and outdated reads', async () => {
   await runner.start();
   await vi.advanceTimersByTimeAsync(300);
   expect(runner.state().totals).toMatchObject({ acknowledged: 3, lost: 3, cache: { hits: 3, misses: 0 } });
-  expect(runner.sample(false).lostAt).toHaveLength(3);
+  expect(runner.sample().lostAt).toHaveLength(3);
   runner.stop();
 });

@@ -1,8 +1,8 @@
 import type { LaneInfo } from '../lanes/lane.ts';
 import type { LaneName, LaneSample, LaneState } from '../page/messages.ts';
-import { summarizeLatencies } from './latencies.ts';
 import { WriteLog } from './write-log.ts';
 import { Pacer } from './pacer.ts';
+import { p99 } from './p99.ts';
 import { type CounterName, LaneCounters, type LaneTotals } from './lane-counters.ts';
 import type { MasterConnection, RunningWorkload, Workload } from './workload.ts';
 
@@ -16,6 +16,12 @@ const verifyBatchSize = 500;
 interface Run {
   /** `undefined` while the client connects. */
   work?: RunningWorkload;
+}
+
+/** The results of a lane in one interval. */
+export interface LaneInterval extends Omit<LaneSample, 'lost'> {
+  /** For each write that was found to be lost in this interval, the time at which it had been acknowledged. */
+  readonly lostAt: readonly number[];
 }
 
 /** Receives the results of a lane. */
@@ -32,7 +38,7 @@ export class LaneRunner {
   readonly #recorder: LaneRecorder;
   readonly #pacer: Pacer;
   readonly #pending = new Set<{ readonly ms: number }>();
-  readonly #counters = new LaneCounters();
+  readonly #counters: LaneCounters;
   #sampled = emptySample();
   #ratePerSecond: number;
   #run: Run | undefined;
@@ -41,6 +47,7 @@ export class LaneRunner {
     this.info = info;
     this.#workload = workload;
     this.#recorder = recorder;
+    this.#counters = new LaneCounters(workload.kind);
     this.#ratePerSecond = workload.ratePerSecond;
     this.#pacer = new Pacer({
       ratePerSecond: () => this.#ratePerSecond,
@@ -119,29 +126,23 @@ export class LaneRunner {
       maxPending,
       enabled,
       ratePerSecond: this.#ratePerSecond,
+      unverifiedSince: this.writeLog.since,
       ...this.#totals(),
     };
   }
 
   /** The results since the last call. */
-  sample(held: boolean): LaneSample {
+  sample(): LaneInterval {
     const { latenciesMs, ...counts } = this.#sampled;
     this.#sampled = emptySample();
-    return {
-      lane: this.info.name,
-      ...counts,
-      pending: this.#pending.size,
-      latency: summarizeLatencies(latenciesMs),
-      held: held && this.info.ours,
-      ...this.#totals(),
-    };
+    return { lane: this.info.name, enabled: this.enabled, ...counts, p99Ms: p99(latenciesMs) };
   }
 
   #totals(): LaneTotals {
     if (this.#run?.work) this.#counters.updateGap();
     const overdue = performance.now() - hungAfterMs;
     const hung = [...this.#pending].filter(({ ms }) => ms < overdue).length;
-    return this.#counters.totals({ hung, unverified: this.writeLog.acknowledged }, this.#workload.kind);
+    return this.#counters.totals({ hung, unverified: this.writeLog.acknowledged });
   }
 
   #startOperation(): boolean {

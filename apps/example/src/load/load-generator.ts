@@ -2,15 +2,15 @@ import { once } from 'node:events';
 import { ConflictException, Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
 import type { Resolver } from '@switchmaster/core';
 import { InjectResolver } from '@switchmaster/nestjs';
+import { Subject } from 'rxjs';
 import { TestCluster } from '../cluster/test-cluster.ts';
 import { EmailsProcessor } from '../features/emails/emails.processor.ts';
 import { EmailsService } from '../features/emails/emails.service.ts';
 import { SettingsService } from '../features/settings/settings.service.ts';
 import { LaneMetrics } from '../metrics/lane-metrics.ts';
-import type { LaneRequest, LaneState } from '../page/messages.ts';
-import { PageEvents } from '../page/page-events.ts';
+import type { LaneRequest, LaneState, Sample } from '../page/messages.ts';
 import { createLanes } from './lanes.ts';
-import { LaneRunner } from './lane-runner.ts';
+import { type LaneInterval, LaneRunner } from './lane-runner.ts';
 
 const sampleMs = 250;
 /** An interval this long contains a stall of more than half a second. */
@@ -24,12 +24,19 @@ interface LoadOptions {
   readonly ratePerSecond: number;
 }
 
-/** Runs the lanes (clients under constant load) and publishes their statistics to the page. */
+/** The results of all lanes in one interval. A disabled lane is included, because its writes are still verified. */
+export interface Interval extends Omit<Sample, 'lanes'> {
+  readonly type: 'interval';
+  readonly lanes: readonly LaneInterval[];
+}
+
+/** Runs the lanes (clients under constant load) and reports their results. */
 @Injectable()
 export class LoadGenerator implements OnModuleDestroy {
   readonly runners: readonly LaneRunner[];
-  readonly #resolver: Resolver;
-  readonly #events: PageEvents;
+  readonly intervals: Subject<Interval> = new Subject();
+  /** A lane was enabled or disabled, or its rate changed. */
+  readonly changes: Subject<void> = new Subject();
   #timer: NodeJS.Timeout | undefined;
   #sampledAt = 0;
   /** The URL of the application itself. */
@@ -42,10 +49,7 @@ export class LoadGenerator implements OnModuleDestroy {
     @Inject(EmailsService) emails: EmailsService,
     @Inject(EmailsProcessor) emailsProcessor: EmailsProcessor,
     @Inject(LaneMetrics) metrics: LaneMetrics,
-    @Inject(PageEvents) events: PageEvents,
   ) {
-    this.#resolver = resolver;
-    this.#events = events;
     this.runners = createLanes({
       resolver,
       settings,
@@ -84,9 +88,8 @@ export class LoadGenerator implements OnModuleDestroy {
     if (ratePerSecond !== undefined) runner.ratePerSecond = ratePerSecond;
     if (enabled === false) runner.stop();
     if (enabled === true) await this.#startWithTimeout(runner);
-    const lane = runner.state();
-    this.#events.publish({ type: 'lane', at: Date.now(), lane });
-    return lane;
+    this.changes.next();
+    return runner.state();
   }
 
   /** Without a master, a client may take indefinitely to connect. */
@@ -107,15 +110,13 @@ export class LoadGenerator implements OnModuleDestroy {
 
   #sample(): void {
     const now = performance.now();
-    const intervalMs = now - this.#sampledAt;
-    const held = this.#resolver.topology.phase === 'holding';
-    const enabled = this.runners.filter((runner) => runner.enabled);
-    this.#events.publish({
-      type: 'samples',
+    const intervalMs = Math.ceil(now - this.#sampledAt);
+    this.intervals.next({
+      type: 'interval',
       at: Date.now(),
       intervalMs,
       stalled: intervalMs > stalledIntervalMs,
-      lanes: enabled.map((runner) => runner.sample(held)),
+      lanes: this.runners.map((runner) => runner.sample()),
     });
     this.#sampledAt = now;
   }

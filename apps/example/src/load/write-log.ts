@@ -22,6 +22,11 @@ export class WriteLog {
     return this.#acknowledged;
   }
 
+  /** When the oldest write was completed, or `null` if the log is empty. */
+  get since(): number | null {
+    return this.#entries[0]?.at ?? null;
+  }
+
   add(entry: LoggedWrite): void {
     this.#entries.push(entry);
     if (entry.acknowledged) this.#acknowledged += 1;

@@ -2,7 +2,7 @@ import { PassThrough } from 'node:stream';
 import type { Response } from 'express';
 import { expect, test } from 'vitest';
 import { EventStream } from './event-stream.ts';
-import type { LaneMessage, Snapshot } from './messages.ts';
+import type { SentinelEventMessage, Snapshot } from './messages.ts';
 import { PageEvents } from './page-events.ts';
 
 /** The part of a response that the stream uses. */
@@ -12,7 +12,8 @@ class Page extends PassThrough {
   }
 }
 
-const update = (at: number): LaneMessage => ({ type: 'lane', at, lane: {} as LaneMessage['lane'] });
+const update = (message: string): SentinelEventMessage =>
+  ({ type: 'sentinel-event', message }) as SentinelEventMessage;
 
 function open(): { events: PageEvents; stream: EventStream; page: Page } {
   const events = new PageEvents();
@@ -24,18 +25,18 @@ function open(): { events: PageEvents; stream: EventStream; page: Page } {
 
 test('a page gets a snapshot and then updates, until the application shuts down', async () => {
   const { events, stream, page } = open();
-  events.publish(update(7));
+  events.publish(update('7'));
   stream.onModuleDestroy();
   const text = Buffer.concat(await page.toArray()).toString();
   expect(text.split('\n\n').slice(1, 3)).toEqual([
     'id: 1\ndata: {"type":"snapshot"}',
-    'id: 2\ndata: {"type":"lane","at":7,"lane":{}}',
+    'id: 2\ndata: {"type":"sentinel-event","message":"7"}',
   ]);
 });
 
 test('a page that stops reading is disconnected before its buffer grows too large', () => {
   const { events, page } = open();
-  const large = { ...update(1), lane: { description: 'x'.repeat(100_000) } as LaneMessage['lane'] };
+  const large = update('x'.repeat(100_000));
   let published = 0;
   while (!page.destroyed && published < 100) {
     events.publish(large);

@@ -8,31 +8,45 @@
  */
 export type PageMessage =
   | Snapshot
+  | AccountMessage
   | TopologyMessage
-  | SamplesMessage
-  | LaneMessage
   | PhaseMessage
   | SentinelEventMessage
-  | FaultReport
-  | VerdictMessage;
+  | FaultReport;
 
 /** The first message: the whole state. */
-export interface Snapshot {
+export interface Snapshot extends Account {
   readonly type: 'snapshot';
-  readonly at: number;
-  /** In display order: the switchmaster lanes, then the baselines. */
-  readonly lanes: readonly LaneState[];
   /** The faults and repairs, in the order of the buttons. */
   readonly faults: readonly FaultInfo[];
   readonly topology: Topology;
-  readonly verdict: Verdict;
-  /** The samples of the last minute, oldest first. */
-  readonly samples: readonly SamplesMessage[];
   /** The last 100 phases, sentinel events and fault reports, oldest first. */
   readonly phases: readonly PhaseMessage[];
   readonly sentinelEvents: readonly SentinelEventMessage[];
   readonly faultReports: readonly FaultReport[];
 }
+
+// The account
+
+/** All numbers of the result card, the table and the chart. */
+export interface Account {
+  readonly at: number;
+  /** In display order: the switchmaster lanes, then the baselines. */
+  readonly lanes: readonly LaneState[];
+  readonly verdict: Verdict;
+  /** Oldest first. */
+  readonly samples: readonly Sample[];
+}
+
+/** Sent after each interval, and at each change of the verdict or of a lane's settings. */
+export interface AccountMessage extends Account {
+  readonly type: 'account';
+  /** Only the samples that are new, or that replace one with the same `at`. */
+  readonly samples: readonly Sample[];
+}
+
+/** The account keeps this many samples, which cover five minutes. */
+export const maxSamples = 1200;
 
 // Lanes
 
@@ -68,13 +82,15 @@ export interface LaneState {
   readonly maxPending: number;
   /** Since the application started. */
   readonly totals: Totals;
-  /** Since the last fault (not repair) began, or since startup if there was none. Then there is no downtime. */
+  /** Since the last incident began, or since startup if there was none. Then there is no downtime. */
   readonly sinceFault: Totals;
+  /** When the oldest write that is not verified yet was completed, or `null` if there is none. */
+  readonly unverifiedSince: number | null;
 }
 
 /** The outcomes of a lane's operations. */
 export interface Totals {
-  /** Writes that Redis acknowledged. For the cache lane: successful HTTP requests. */
+  /** Writes that Redis acknowledged. For the cache lane: successful operations. */
   readonly acknowledged: number;
   /** Rejected with an error. They may or may not have been executed. */
   readonly failed: number;
@@ -82,10 +98,10 @@ export interface Totals {
   readonly hung: number;
   /**
    * Acknowledged writes that were missing on the master after the cluster had settled. For the cache lane:
-   * reads that returned an outdated version after an acknowledged update.
+   * outdated reads.
    */
   readonly lost: number;
-  /** Acknowledged but not yet verified. Always 0 for the cache lane, where each read is its own check. */
+  /** Acknowledged but not yet verified. */
   readonly unverified: number;
   /**
    * Write downtime: the longest time without an acknowledged write, including the current gap. Writes that
@@ -103,48 +119,27 @@ export interface CacheTotals {
   readonly misses: number;
 }
 
-/** The statistics of all enabled lanes for one interval of about 250 ms. */
-export interface SamplesMessage {
-  readonly type: 'samples';
+/** The statistics of all lanes for one interval of about 250 ms. */
+export interface Sample {
   /** The end of the interval. */
   readonly at: number;
   readonly intervalMs: number;
   /** The interval was far too long, because the application's event loop was blocked or had no CPU time. */
   readonly stalled: boolean;
-  /** Lanes that are not enabled have no sample. */
   readonly lanes: readonly LaneSample[];
 }
 
 /** The statistics of one lane for one interval. */
 export interface LaneSample {
   readonly lane: LaneName;
-  /** In this interval. */
+  /** At the end of the interval. */
+  readonly enabled: boolean;
   readonly acknowledged: number;
   readonly failed: number;
-  /** For each write that was found to be lost in this interval, the time at which it had been acknowledged. */
-  readonly lostAt: readonly number[];
-  /** Pending at the end of the interval. */
-  readonly pending: number;
-  /** Latency of the operations acknowledged in the interval, or `null` if there were none. */
-  readonly latency: Latency | null;
-  /** Whether the resolver is holding commands. Always `false` for a baseline. */
-  readonly held: boolean;
-  readonly totals: Totals;
-  readonly sinceFault: Totals;
-}
-
-/** In milliseconds. */
-export interface Latency {
-  readonly p50Ms: number;
-  readonly p99Ms: number;
-  readonly maxMs: number;
-}
-
-/** A lane was enabled or disabled, or its rate changed. */
-export interface LaneMessage {
-  readonly type: 'lane';
-  readonly at: number;
-  readonly lane: LaneState;
+  /** How many of the acknowledged writes were later found to be lost. */
+  readonly lost: number;
+  /** The 99th percentile of the latencies of the acknowledged operations, or `null` if there were none. */
+  readonly p99Ms: number | null;
 }
 
 // Topology
@@ -290,45 +285,56 @@ export interface FaultReport {
 
 // Verdicts
 
-/** Sent at each change. */
-export interface VerdictMessage {
-  readonly type: 'verdict';
-  readonly verdict: Verdict;
-}
-
 /**
- * The result of the last fault.
+ * The state of the last incident. Its numbers are the `sinceFault` of its lanes.
  *
  * - `idle`: no fault has been injected yet.
  * - `failing-over`: the cluster has not settled yet. The clients may already have moved.
- * - `checking`: the cluster has settled, and the acknowledged writes are being verified.
- * - `final`: those writes are verified. Only a later loss changes the result.
- * - `refused`: the fault could not be injected.
+ * - `checking`: the cluster has settled, and the writes up to then are being verified.
+ * - `final`: those writes are verified. The lanes keep counting, because a client may still be down.
+ * - `refused`: the only fault could not be injected.
  */
 export type Verdict =
   | { state: 'idle' }
-  | { state: 'failing-over'; fault: Fault }
-  | { state: 'checking'; fault: Fault; ackedWhenSettled: Partial<Record<LaneName, number>> }
-  | { state: 'final'; fault: Fault; master: string; lanes: readonly LaneState[] }
-  | { state: 'refused'; fault: Fault };
+  | { state: 'failing-over'; incident: Incident; clients: ClientsState }
+  | { state: 'checking'; incident: Incident; clients: ClientsState; settledAt: number }
+  | { state: 'final'; incident: Incident; master: string }
+  | { state: 'refused'; incident: Incident };
 
-/** What has happened from the start of a fault until its result. */
-export interface Fault {
-  /** The latest report. */
-  readonly report: FaultReport;
+/**
+ * What the switchmaster lanes are doing before the result.
+ *
+ * - `waiting`: they wait for a new master.
+ * - `no-majority`: the master is down, and too few sentinels are running to replace it.
+ * - `moved`: they write to a new master.
+ * - `resumed`: the master was repaired before a failover.
+ * - `writing`: no fault has affected the master.
+ */
+export type ClientsState = 'waiting' | 'no-majority' | 'moved' | 'resumed' | 'writing';
+
+/** A fault, and everything that has happened until its result, including further faults. */
+export interface Incident {
+  /** The faults, and the repairs that brought back a former master, in the order of their first use. */
+  readonly faults: readonly { readonly name: FaultName; readonly title: string; readonly count: number }[];
+  /** The one that has begun, and not yet taken effect. */
+  readonly running?: FaultName | undefined;
+  /** The latest one that could not be injected. */
+  readonly refusal?: { readonly title: string; readonly reason: string };
   readonly begunAt: number;
-  readonly title: string;
-  /** The master when the fault began. */
+  /** The master when the incident began. */
   readonly oldMaster: string | null;
-  readonly targetsMaster: boolean;
-  /** The number of the latest failover before the result. A later one was not caused by this fault. */
+  /** When the latest fault of a master began. */
+  readonly masterFaultAt?: number;
+  /** Time from that fault until the resolver first moved the clients. */
+  readonly movedMs?: number | undefined;
+  /** How often the resolver has moved the clients. */
+  readonly moves: number;
+  /** The number of the latest failover before the result. A later one is not part of the incident. */
   readonly failover?: number;
-  /** Time from the fault until the resolver moved the clients. */
-  readonly movedMs?: number;
-  /** Whether the target was repaired, in which case there may be no failover. */
-  readonly repaired: boolean;
   /** Whether the application has stalled, which distorts the result. */
   readonly stalled: boolean;
+  /** The lanes that have taken part, even if they are now disabled. */
+  readonly lanes: readonly LaneName[];
 }
 
 // Requests

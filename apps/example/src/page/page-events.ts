@@ -4,10 +4,10 @@ import type { PageMessage, Snapshot } from './messages.ts';
 /** Every message but the snapshot. */
 export type Update = Exclude<PageMessage, Snapshot>;
 /** The message history that a snapshot includes. */
-export type Recent = Pick<Snapshot, 'samples' | 'phases' | 'sentinelEvents' | 'faultReports'>;
+export type Recent = Pick<Snapshot, 'phases' | 'sentinelEvents' | 'faultReports'>;
 
-/** History length by message type. 240 samples cover one minute. */
-const historyLimits = { samples: 240, phase: 100, 'sentinel-event': 100, fault: 100 };
+/** History length by message type. */
+const historyLimits = { phase: 100, 'sentinel-event': 100, fault: 100 };
 
 type HistoryEntry = Extract<Update, { type: keyof typeof historyLimits }>;
 type History = { readonly [Type in keyof typeof historyLimits]: Extract<Update, { type: Type }>[] };
@@ -16,11 +16,18 @@ type History = { readonly [Type in keyof typeof historyLimits]: Extract<Update, 
 @Injectable()
 export class PageEvents {
   readonly #listeners = new Set<(update: Update) => void>();
-  readonly #history: History = { samples: [], phase: [], 'sentinel-event': [], fault: [] };
+  readonly #queue: Update[] = [];
+  readonly #history: History = { phase: [], 'sentinel-event': [], fault: [] };
 
+  /** An update that a listener publishes waits for the current one, so that all listeners get the same order. */
   publish(update: Update): void {
-    if (update.type in historyLimits) this.#remember(update as HistoryEntry);
-    for (const listener of this.#listeners) listener(update);
+    this.#queue.push(update);
+    if (this.#queue.length > 1) return;
+    try {
+      for (const next of this.#queue) this.#deliver(next);
+    } finally {
+      this.#queue.length = 0;
+    }
   }
 
   /** Returns a function that removes the listener. */
@@ -30,13 +37,17 @@ export class PageEvents {
   }
 
   get recent(): Recent {
-    const { samples, phase, 'sentinel-event': sentinelEvents, fault } = this.#history;
+    const { phase, 'sentinel-event': sentinelEvents, fault } = this.#history;
     return {
-      samples: [...samples],
       phases: [...phase],
       sentinelEvents: [...sentinelEvents],
       faultReports: [...fault],
     };
+  }
+
+  #deliver(update: Update): void {
+    if (update.type in historyLimits) this.#remember(update as HistoryEntry);
+    for (const listener of this.#listeners) listener(update);
   }
 
   #remember(update: HistoryEntry): void {

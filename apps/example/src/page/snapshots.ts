@@ -1,41 +1,33 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { AccountService } from '../account/account-service.ts';
 import { faultCatalog } from '../cluster/fault-catalog.ts';
 import { TopologyMonitor } from '../cluster/topology-monitor.ts';
-import { LoadGenerator } from '../load/load-generator.ts';
-import { VerdictMonitor } from '../verdict/verdict-monitor.ts';
 import type { Snapshot } from './messages.ts';
 import { PageEvents } from './page-events.ts';
 
 /** Builds the full state that a page receives when it connects. */
 @Injectable()
 export class Snapshots {
-  readonly #load: LoadGenerator;
   readonly #topology: TopologyMonitor;
-  readonly #verdict: VerdictMonitor;
+  readonly #accounts: AccountService;
   readonly #events: PageEvents;
 
   constructor(
-    @Inject(LoadGenerator) load: LoadGenerator,
     @Inject(TopologyMonitor) topology: TopologyMonitor,
-    @Inject(VerdictMonitor) verdict: VerdictMonitor,
+    @Inject(AccountService) accounts: AccountService,
     @Inject(PageEvents) events: PageEvents,
   ) {
-    this.#load = load;
     this.#topology = topology;
-    this.#verdict = verdict;
+    this.#accounts = accounts;
     this.#events = events;
   }
 
   take(): Snapshot {
-    const { lanes } = this.#load;
-    const { topology } = this.#topology;
     return {
       type: 'snapshot',
-      at: Date.now(),
-      lanes,
       faults: faultCatalog,
-      topology,
-      verdict: this.#verdict.verdict,
+      topology: this.#topology.topology,
+      ...this.#accounts.account,
       ...this.#events.recent,
     };
   }
