@@ -4,7 +4,8 @@ import { errorBrand, hasBrand } from './cross-copy.ts';
  * The kind of a {@link SwitchmasterError}.
  *
  * - `INVALID_OPTION`: an option is missing, unknown or out of range, or a function passed as an option failed.
- * - `SENTINELS_UNREACHABLE`: no sentinel could be reached, or none replied.
+ * - `SENTINELS_UNREACHABLE`: no sentinel replies, or one belongs to another deployment. In a `sentinel` event, it
+ *   concerns only that sentinel.
  * - `NAME_UNKNOWN`: no reachable sentinel monitors a master with that name.
  * - `MASTER_UNREACHABLE`: the master's address is known, but the master cannot be reached.
  * - `ROLE_MISMATCH`: the node replied to `ROLE` with a different role than the requested one.
