@@ -5,7 +5,6 @@ import type { AddressInfo } from 'node:net';
 // Loaded here, so that compiling it does not count toward the test's timeout.
 import '@switchmaster/ioredis';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
-import { requestUntilClosed } from '@switchmaster/test-support/keep-alive';
 import { joinFiles, runExample, typeErrors } from '@switchmaster/test-support/readme';
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
 import { eventually, until } from '@switchmaster/testing';
@@ -20,6 +19,7 @@ import {
   stubApplication,
   untilReplicated,
 } from './documented-servers.ts';
+import { requestUntilClosed } from './keep-alive.ts';
 
 const page = await readPage('production');
 const example = joinFiles(page, ['redis', 'cache', 'queue', 'counter', 'sessions', 'app']);

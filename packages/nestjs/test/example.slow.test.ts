@@ -1,15 +1,13 @@
 // Runs docs/nestjs-example.md with its own variables, on servers with TLS and the users of docs/production.md.
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import type { Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { getQueueToken, type WorkerHost } from '@nestjs/bullmq';
-import type { INestApplication } from '@nestjs/common';
+import type { BeforeApplicationShutdown, INestApplication } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import type { Resolver } from '@switchmaster/core';
-import { requestUntilClosed } from '@switchmaster/test-support/keep-alive';
 import {
   eventually,
   selfSignedCertificate,
@@ -133,24 +131,16 @@ test('the variables are read from `.env`, except in tests', async () => {
   expect(app.get<Redis>(getRedisToken(), inAnyModule).options.commandTimeout).toBe(20_000);
 });
 
-test('a busy keep-alive client does not block the shutdown', async ({ signal }) => {
-  const cluster = await startServers({ replicas: 1, sentinels: 1 });
-  const app = await listen(await loadApplication());
-  const server = app.getHttpServer() as Server;
-  // Unlike Nest 10 and 11, Nest 12 closes such connections itself.
-  Object.assign(app.getHttpAdapter(), { markShuttingDown() {} });
-  const master = await cluster.master();
-  const close = server.close.bind(server);
-  vi.spyOn(server, 'close').mockImplementation((callback) => {
-    void cluster.thaw(master);
-    return close(callback);
-  });
-  await cluster.freeze(master);
-
-  const statuses = requestUntilClosed(`${await app.getUrl()}/ready`, signal);
-  await once(server, 'request');
-  await app.close();
-  expect((await statuses).length).toBeGreaterThan(0);
+// Nest 12 does this itself in `close()`, so the hook for Nest 10 and 11 is called directly.
+test('once the shutdown has begun, a response closes its keep-alive connection', async () => {
+  await startServers({ replicas: 1, sentinels: 1 });
+  const application = await loadApplication();
+  const app = await listen(application);
+  const connection = async (): Promise<string | null> =>
+    (await fetch(`${await app.getUrl()}/metrics`)).headers.get('connection');
+  expect(await connection()).toBe('keep-alive');
+  app.get<BeforeApplicationShutdown>(application.AppModule).beforeApplicationShutdown();
+  expect(await connection()).toBe('close');
 });
 
 test('after a crash, only the producer times out, nothing is printed, and a retry adds one job', async () => {
