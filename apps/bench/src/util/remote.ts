@@ -78,8 +78,8 @@ export class RemoteProcess<Host extends Methods<Host>, Event = never> implements
     return value as Awaited<ReturnType<Host[Method]>>;
   }
 
-  kill(): void {
-    this.#child.kill('SIGKILL');
+  kill(signal: NodeJS.Signals = 'SIGKILL'): void {
+    this.#child.kill(signal);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
