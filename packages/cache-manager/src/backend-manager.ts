@@ -1,7 +1,6 @@
 // Nest disconnects its stores before the last requests have finished. Those requests read, change and write entries, so
 // every operation must still work. They share one late backend, which does not keep the process alive and closes when idle.
 
-import type { SwitchmasterError } from '@switchmaster/core';
 import { clock } from './clock.ts';
 import { Backend, type BackendListener } from './backend.ts';
 import type { ParsedStoreOptions } from './options.ts';
@@ -19,7 +18,7 @@ export class BackendManager {
   readonly #options: ParsedStoreOptions;
   readonly #listener: BackendListener;
   #latest: Backend;
-  #closing: Promise<SwitchmasterError | undefined> | undefined;
+  #closing: Promise<void> | undefined;
   #idleTimer: NodeJS.Timeout | undefined;
   #wasUsed = false;
   #readRetryAt = 0;
@@ -48,8 +47,7 @@ export class BackendManager {
     this.#idleTimer?.ref();
   }
 
-  /** Resolves with an error if invalidations remain. */
-  close(): Promise<SwitchmasterError | undefined> {
+  close(): Promise<void> {
     clock.clearInterval(this.#idleTimer);
     this.#idleTimer = undefined;
     return (this.#closing ??= this.#latest.connection.close());

@@ -1,7 +1,7 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { warn, type WarningCode } from '@switchmaster/core/internal';
 import { clock } from './clock.ts';
-import { Failure } from './breaker/failure.ts';
+import { Failure } from './redis/failure.ts';
 import { NotSentError } from './redis/request.ts';
 import { rejectionCodeOf } from './redis/server-errors.ts';
 
@@ -122,13 +122,12 @@ export class ErrorReporter {
   }
 
   /** Reports that the store has closed although its journal is not empty. */
-  reportAbandonedDeletes(): SwitchmasterError {
+  reportAbandonedDeletes(): void {
     const message =
       'The cache was disconnected before Redis accepted all invalidations. Other processes can read the old values until their TTL ends.';
     const error = new SwitchmasterError('CLOSED', message, { cause: this.#options.diagnose() });
     this.#options.emit(error);
     if (this.#options.hasConnected()) this.#warnOnce('SWITCHMASTER_CACHE_MAY_BE_STALE', 'abandoned', message);
-    return error;
   }
 
   /** Call this before the resolver is closed, while it still knows why there is no master. */

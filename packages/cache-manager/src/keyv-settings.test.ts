@@ -76,11 +76,6 @@ test.each<[LayoutName, string, Wrap]>([
   ['no-namespace', 'Keyv 6', (store) => new Keyv6({ store, namespace })],
   ['json', 'Keyv 5 without a prefix', (store) => new Keyv({ store, namespace, useKeyPrefix })],
 ])('the layout %s refuses the namespace of %s', async (layout, _, wrap) => {
-  const [store, client] = await createScriptedStore({ layout });
-  wrap(store);
-  await expect(store.setMany([{ key: 'a', value: 'value' }])).rejects.toMatchObject({
-    code: 'INVALID_OPTION',
-  });
-  expect([...client.data.keys()]).toEqual(['cache::key']);
-  expect(warnings).toEqual([expect.stringContaining("namespace 'app' cannot be applied")]);
+  const [store] = await createScriptedStore({ layout });
+  expect(() => wrap(store)).toThrow("namespace 'app' cannot be applied");
 });

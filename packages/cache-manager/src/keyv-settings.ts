@@ -12,6 +12,9 @@ const readsNotCached =
   "The store's `memory` serves only the entries that this store has written, because it cannot read the expiry of a custom " +
   'format under Keyv 6 or a second copy of Keyv 5. Use createStore(), or the default serialization without compression.';
 
+const throwOnErrorsDiffers =
+  'Two Keyvs that differ in `throwOnErrors` cannot use one store. Give each Keyv its own store.';
+
 /**
  * Applies the options that depend on the Keyv around a store, or reports that it cannot. The store can access only
  * a Keyv from its own copy of the `keyv` package.
@@ -21,10 +24,9 @@ export class KeyvSettings {
   hasKeyv = false;
   /** How many Keyvs of version 6 have taken the store. */
   keyv6Count = 0;
-  /** The first Keyv that took the store, if it is known. */
-  owner: Keyv | undefined;
   readonly #options: ParsedStoreOptions;
-  #keyv: Keyv | undefined;
+  /** The Keyvs that have taken the store, as far as it can access them. */
+  readonly #keyvs: Keyv[] = [];
   #hasWarnedOfTtl = false;
   #hasWarnedOfMemory = false;
 
@@ -33,31 +35,40 @@ export class KeyvSettings {
   }
 
   get throwsOnErrors(): boolean {
-    return (this.#keyv ?? this.#options).throwOnErrors;
+    return this.#keyv ? this.#keyvs.some(({ throwOnErrors }) => throwOnErrors) : this.#options.throwOnErrors;
   }
 
   get isKeyv6(): boolean {
     return this.keyv6Count > 0;
   }
 
-  /** Whether several Keyvs use the store, and one of them relies on it to keep their keys apart. */
-  get isSharedWithoutPrefix(): boolean {
-    if (this.#keyv === this.owner) return this.keyv6Count > (this.owner ? 0 : 1);
-    return this.addsNoPrefix || this.owner?.useKeyPrefix === false;
+  get isShared(): boolean {
+    return this.#keyvs.length + this.keyv6Count > 1;
   }
 
-  /** Whether the Keyv is known to leave its namespace out of the keys. */
+  /** Whether a Keyv is known to leave its namespace out of the keys. */
   get addsNoPrefix(): boolean {
-    return this.isKeyv6 || this.#keyv?.useKeyPrefix === false;
+    return this.isKeyv6 || this.#keyvs.some(addsNoPrefix);
   }
 
+  /** Whether every Keyv of the store has the namespace that one has just assigned. `undefined` if none is known. */
+  allHaveNamespace(name: string): boolean | undefined {
+    if (this.isKeyv6) return !this.isShared;
+    return this.#keyv && this.#keyvs.every(({ namespace }) => (namespace || '') === name);
+  }
+
+  /** @throws SwitchmasterError `INVALID_OPTION` if another Keyv of the store differs in `throwOnErrors`. */
   attach(keyv: Keyv): void {
     const { throwOnErrors, ttlMs } = this.#options;
-    this.#keyv = keyv;
-    this.owner ??= keyv;
+    if (this.#keyvs.includes(keyv)) return;
+    // Keyv's constructor has not copied its options from `opts` yet.
+    const throws = throwOnErrors || Boolean(keyv.opts.throwOnErrors);
+    if (this.#keyv && throws !== this.throwsOnErrors)
+      throw new SwitchmasterError('INVALID_OPTION', throwOnErrorsDiffers);
+    this.#keyvs.push(keyv);
+    this.hasKeyv = true;
     // Otherwise Keyv would swallow the store's rejections.
     if (throwOnErrors) keyv.throwOnErrors = true;
-    // Keyv's constructor has not copied its own `ttl` from `opts` yet.
     if (ttlMs !== undefined) keyv.ttl = keyv.opts.ttl ?? ttlMs;
     if (keyv.ttl ?? keyv.opts.ttl) keyv.hooks.addHandler('preSet', skipDefaultTtl);
   }
@@ -90,6 +101,10 @@ export class KeyvSettings {
     return -Infinity;
   }
 
+  get #keyv(): Keyv | undefined {
+    return this.#keyvs.at(-1);
+  }
+
   /** Keyv also passes no TTL for 0, which means no expiry. So only the Keyv itself can apply a default. */
   #missingTtlMs(key: string): number | SwitchmasterError {
     const { ttlMs } = this.#options;
@@ -106,6 +121,10 @@ export class KeyvSettings {
     this.#hasWarnedOfTtl = true;
     return error;
   }
+}
+
+export function addsNoPrefix(keyv: Keyv): boolean {
+  return keyv.opts.useKeyPrefix === false;
 }
 
 async function decodeExpiry(keyv: Keyv, text: string): Promise<number> {

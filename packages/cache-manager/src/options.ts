@@ -25,13 +25,13 @@ export interface BreakerOptions {
 /** Options of the journal, which keeps deleted values from reappearing after a failover. */
 export interface JournalOptions {
   /**
-   * The maximum number of stale keys, of recent deletes and of recent writes to remember by name. Further stale keys are
+   * The number of stale keys, of recent deletes and of recent writes to remember by name. Further stale keys are
    * recorded in a filter of 1 MiB, and found with `SCAN`. Default: 10000.
    */
   readonly maxKeys?: number | undefined;
   /**
-   * Keys that were deleted or set within this many milliseconds before a failover are deleted, unless the new master
-   * provably has the change. Default: 10000.
+   * Deletes within this many milliseconds before a failover are repeated, and writes are checked, unless the new master
+   * provably has them. Default: 10000.
    */
   readonly windowMs?: number | undefined;
 }
@@ -80,8 +80,8 @@ export interface StoreOptions {
    */
   readonly keyPrefixSeparator?: string | undefined;
   /**
-   * Makes failed reads and writes reject, and keeps the store from deleting the key of a `set()` that failed, waited for a
-   * failover or may have been lost. Set it if a miss would be a wrong answer, as for sessions. Default: `false`.
+   * Makes failed reads and writes reject, and keeps the store from deleting the key of a `set()` that has failed or was
+   * lost. Set it if a miss would be a wrong answer, as for sessions. Default: `false`.
    */
   readonly throwOnErrors?: boolean | undefined;
   /**

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import type { Follower, Resolver } from '@switchmaster/core';
 import { defaultInternals, resolverBrand } from '@switchmaster/core/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Journal } from './journal/journal.ts';
+import { StaleKeys } from './journal/stale-keys.ts';
 import type { StoreOptions } from './options.ts';
 import { SwitchmasterStore } from './store.ts';
 
@@ -100,26 +100,14 @@ test.each<[string, (store: SwitchmasterStore) => Promise<unknown>, unknown, stri
   ['delete()', (store) => store.delete('a'), true, undefined],
   ['set()', (store) => store.set('a', 'new value'), true, 'new value'],
   ['setMany()', (store) => store.setMany([{ key: 'a', value: 'new value' }]), [true], 'new value'],
-])(
-  '%s is repeated with throwOnErrors if the old master replies after the failover',
-  async (_, change, result, value) => {
-    const deployment = new Deployment({ throwOnErrors: true });
-    deployment.delayReplies();
-    const changed = change(deployment.store);
-    await deployment.failover(false);
-    deployment.deliverReplies();
-    expect(await changed).toEqual(result);
-    expect(deployment.promoted.get('cache::a')).toBe(value);
-  },
-);
-
-test('a set() deletes its key if the old master replies after the failover', async () => {
+])('%s is repeated if the old master replies after the failover', async (_, change, result, value) => {
   const deployment = new Deployment();
   deployment.delayReplies();
-  const write = deployment.store.set('a', 'new value');
+  const changed = change(deployment.store);
   await deployment.failover(false);
   deployment.deliverReplies();
-  expect([await write, deployment.promoted.has('cache::a')]).toEqual([false, false]);
+  expect(await changed).toEqual(result);
+  expect(deployment.promoted.get('cache::a')).toBe(value);
 });
 
 test('a read that the client resends to the new master waits for the repeated delete', async () => {
@@ -140,7 +128,7 @@ test.each<[string, (store: SwitchmasterStore) => Promise<unknown>]>([
   async (_, read) => {
     const { store } = new Deployment();
     // The journal returns a promise when it has too many patterns to compare at once.
-    const isInvalid = vi.spyOn(Journal.prototype, 'isInvalid').mockResolvedValueOnce(true);
+    const isInvalid = vi.spyOn(StaleKeys.prototype, 'includes').mockResolvedValueOnce(true);
     onTestFinished(() => isInvalid.mockRestore());
     expect(await read(store)).toBeUndefined();
     isInvalid.mockResolvedValueOnce(false);
@@ -197,7 +185,7 @@ test.each([
   deployment.promoted.clear();
   using now = vi.spyOn(performance, 'now');
   now.mockReturnValue(performance.now() + 2000);
-  using journal = vi.spyOn(Journal.prototype, 'isInvalid');
+  using journal = vi.spyOn(StaleKeys.prototype, 'includes');
   journal.mockReturnValue(isInvalid);
   const failover = deployment.failover(true);
   const reads = await Promise.all([store.get('a'), store.getMany(['a']), store.has('a')]);

@@ -159,16 +159,11 @@ describe("Nest's CacheModule", () => {
     expect(await redis.keys('*')).toEqual([row.key]);
   });
 
-  it('warns if the layout cannot apply its namespace', async () => {
-    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-    onTestFinished(() => warn.mockRestore());
-    const stores = [createStore({ client: redis, layout: 'json' })];
-    const imports = [CacheModule.register({ namespace: 'shop', stores })];
-    await (await Test.createTestingModule({ imports }).compile()).close();
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining("'shop' cannot be applied"), {
-      type: 'SwitchmasterWarning',
-      code: 'SWITCHMASTER_SETTING_IGNORED',
-    });
+  it('fails to start if the layout cannot apply its namespace', async () => {
+    const store = createStore({ client: redis, layout: 'json' });
+    onTestFinished(() => store.disconnect());
+    const imports = [CacheModule.register({ namespace: 'shop', stores: [store] })];
+    await expect(Test.createTestingModule({ imports }).compile()).rejects.toThrow("'shop' cannot be applied");
   });
 
   it('two modules can share a store', async () => {

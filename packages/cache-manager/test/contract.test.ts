@@ -247,13 +247,26 @@ describe.each([undefined, 'app'])('the layout of @keyv/redis 6 with the namespac
 });
 
 describe('the namespace', () => {
-  it('reverts to the option when it is set to undefined, as Nest does', async () => {
-    expectWarnings(/replaced the store's namespace 'other' with 'app'/);
-    const store = autoDisconnect(new SwitchmasterStore({ client: redis, namespace: 'app' }));
-    const keyv = new Keyv({ store, namespace: 'other' });
-    expect([store.namespace, keyv.namespace]).toEqual(['other', 'other']);
-    Object.assign(store, { namespace: undefined });
-    expect(store.namespace).toBe('app');
+  it('reverts to the option when the Keyv unsets its own', () => {
+    const keyv = autoDisconnect(createStore({ client: redis, namespace: 'app' }));
+    const namespaces = ['other', undefined].map((namespace) => {
+      keyv.namespace = namespace;
+      return (keyv.store as SwitchmasterStore).namespace;
+    });
+    expect(namespaces).toEqual(['other', 'app']);
+  });
+
+  it("applies under Keyv's default, also to its iterator and clear()", async () => {
+    const [users, orders] = ['users', 'orders'].map((namespace) =>
+      autoDisconnect(
+        new Keyv({ store: new SwitchmasterStore({ client: redis, namespace, ...longTimeouts }) }),
+      ),
+    ) as [Keyv, Keyv];
+    await Promise.all([users.set('1', 'user'), orders.set('1', 'order')]);
+    const listed: unknown[] = [];
+    for await (const entry of users.iterator?.(undefined) ?? []) listed.push(entry);
+    await users.clear();
+    expect([listed, await redis.keys('*')]).toEqual([[['1', 'user']], ['orders::keyv:1']]);
   });
 
   it('cannot contain the separator', () => {

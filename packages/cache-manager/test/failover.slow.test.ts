@@ -169,7 +169,7 @@ describe.each(selectedSetups)('with %s', (_, open) => {
     await eventually(async () => expect(await keyv.get('a')).toBe(3));
   });
 
-  it('lets reads pass a write from the first event of a failover, and deletes its key if no hold follows', async () => {
+  it('lets reads pass a write from the first event of a failover, and stores it if no hold follows', async () => {
     const [cluster, resolver] = await clusterAndResolver({ downAfterMs: 60_000 });
     const follow = vi.spyOn(resolver, 'follow');
     const keyv = await open(resolver, { writeTimeoutMs: 20_000 });
@@ -181,7 +181,7 @@ describe.each(selectedSetups)('with %s', (_, open) => {
     await setImmediate();
     expect(await keyv.get('a')).toBe(1);
     await master.command('CLIENT', 'UNPAUSE');
-    expect([await write, await master.command('EXISTS', 'cache::b')]).toEqual([false, 0]);
+    expect([await write, await master.command('EXISTS', 'cache::b')]).toEqual([true, 1]);
   });
 
   it('suspends timeouts until the first reply after a hold', async () => {

@@ -90,7 +90,7 @@ test.each<[string, Situation, string | undefined, number]>([
 
 test.each([
   ['no sentinel is reachable', resolverWith('SENTINELS_UNREACHABLE', 'lost', 'lost'), 0],
-  ['the master may be failing over', resolverWith('MASTER_UNREACHABLE', 'connected'), 15],
+  ['the master may be failing over', resolverWith('MASTER_UNREACHABLE', 'connected'), 14],
 ])(
   'disconnect() after a failed write of a store that has never connected, if %s',
   async (_, resolver, seconds) => {
@@ -98,12 +98,11 @@ test.each([
     const store = new SwitchmasterStore({ client: new Client(), resolver });
     await Promise.all([store.delete('key'), vi.advanceTimersByTimeAsync(1000)]);
     const startedAt = performance.now();
+    const codes: string[] = [];
+    store.on('error', ({ code }) => codes.push(code));
     const result = store
       .disconnect()
-      .catch((error: unknown) => [
-        (error as SwitchmasterError).code,
-        Math.floor((performance.now() - startedAt) / 1000),
-      ]);
+      .then(() => [codes.at(-1), Math.floor((performance.now() - startedAt) / 1000)]);
     await vi.advanceTimersByTimeAsync(20_000);
     expect(await result).toEqual(['CLOSED', seconds]);
   },

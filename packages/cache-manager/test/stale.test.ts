@@ -1,122 +1,75 @@
 // Once an invalidation has resolved and Redis is reachable again, no process reads the old value.
 
-import type { Follower } from '@switchmaster/core';
-import { remainingPublishDelayMs } from '@switchmaster/core/internal';
-import { Keyv } from 'keyv';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { seededRandom } from '../../testing/src/random.ts';
-import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
-import { useFakeClock, useRealClock } from './fake-clock.ts';
-import type { Client } from './model/client.ts';
-import { Deployment } from './model/deployment.ts';
-import { Server } from './model/server.ts';
+import { describe, expect, it } from 'vitest';
+import type { SwitchmasterStore } from '../src/index.ts';
+import { after, ignore, keys, reconnect, SimulatedStores, type Process } from './simulated-stores.ts';
 
-const keys = Array.from({ length: 12 }, (_, at) => `k${at}`);
-const address = { host: 'master', port: 6379 };
-const ignore = (): void => {};
+const world = new SimulatedStores();
+const { start, stored, crash, restart } = world;
 
-let server: Server;
-let deployment: Deployment;
-let warnings: string[];
+describe('the key of a successful set()', () => {
+  const large = 'x'.repeat(5_000_000);
 
-beforeEach(async () => {
-  // A planned failover in the previous test file stops the timeouts of every store, in real time.
-  await vi.waitUntil(() => remainingPublishDelayMs() === 0, 20_000);
-  useFakeClock();
-  const names = keys.map((key) => `cache::${key}`);
-  server = new Server(names, true, {
-    stored: ignore,
-    deleting: ignore,
-    lost: ignore,
-    counterChanged: ignore,
+  it.each<[string, typeof crash, keptUntil: number, value: string, expected: string | undefined]>([
+    ['is deleted if a crash has lost it', crash, -Infinity, 'new', undefined],
+    ['is deleted if a restart has lost it', restart, -Infinity, 'new', undefined],
+    ['stays if the new master has it', crash, Infinity, 'new', 'new'],
+    ['stays if the restarted master has it', restart, Infinity, 'new', 'new'],
+    ['is deleted after a crash if its value is too large to compare', crash, Infinity, large, undefined],
+    ['stays after a restart if its value is too large to compare', restart, -Infinity, large, 'old'],
+  ])('that no checkpoint covers %s', async (_, fault, keptUntil, value, expected) => {
+    const process = start();
+    await after(20, process.store.set('k1', 'starts the checkpoints'));
+    await after(10, process.store.set('k0', value));
+    await fault(process, keptUntil);
+    expect(stored('k0')).toBe(expected);
   });
-  for (const name of names) server.data.set(name, 'old');
-  deployment = new Deployment(server, seededRandom(1));
-  warnings = [];
-  const warn = vi
-    .spyOn(process, 'emitWarning')
-    .mockImplementation((text) => void warnings.push(String(text)));
-  return () => {
-    warn.mockRestore();
-    useRealClock();
-  };
-});
 
-interface Process {
-  readonly store: SwitchmasterStore;
-  readonly client: Client;
-  readonly follower: Follower;
-  readonly errors: Error[];
-}
+  it('is deleted if a crash has lost the very first change', async () => {
+    const process = start();
+    await after(10);
+    await after(
+      10,
+      process.store.set('k0', 'new').then(() => process.client.drop()),
+    );
+    await crash(process, -Infinity);
+    expect(stored('k0')).toBeUndefined();
+  });
 
-function start(options: StoreOptions = {}): Process {
-  using follow = vi.spyOn(deployment.resolver, 'follow');
-  const client = deployment.connect(1);
-  const store = new SwitchmasterStore({ client, resolver: deployment.resolver, ...options });
-  const errors: Error[] = [];
-  store.on('error', (error) => errors.push(error));
-  return { store, client, errors, follower: follow.mock.calls[0]?.[0] as Follower };
-}
+  it.each<[string, allowsInfo: boolean, (process: Process) => Promise<void>]>([
+    ['a reset', true, reconnect],
+    ['a reset without INFO', false, reconnect],
+    ['a crash after a checkpoint', true, (process) => crash(process, Infinity)],
+  ])("keeps another process's later value after %s", async (_, allowsInfo, fault) => {
+    world.reset(allowsInfo);
+    const process = start();
+    await after(200, process.store.set('k0', 'new'));
+    world.server.data.set('cache::k0', 'newer');
+    await fault(process);
+    expect(stored('k0')).toBe('newer');
+  });
 
-/** Lets `ms` pass, and returns the result of `work`. */
-async function after<T>(ms: number, work?: Promise<T>): Promise<T | undefined> {
-  const [result] = await Promise.all([work, vi.advanceTimersByTimeAsync(ms)]);
-  return result;
-}
-
-function stored(key: string): string | undefined {
-  return server.data.get(`cache::${key}`);
-}
-
-/** Replaces the master with one that lacks the changes after `replicatedUntil`. */
-async function crash({ client }: Process, replicatedUntil: number): Promise<void> {
-  client.drop();
-  server.replace(replicatedUntil);
-  await after(1000);
-  client.reconnect();
-  await after(100);
-}
-
-describe('a set() that waits for a planned failover', () => {
   it.each<[string, (store: SwitchmasterStore) => Promise<unknown>]>([
     ['delete()', (store) => store.delete('k0')],
-    ['set()', (store) => store.set('k0', 'new')],
-  ])("does not undo another process's later %s", async (_, invalidate) => {
-    const [one, other] = [start(), start()];
-    for (const { follower } of [one, other]) follower.hold('failover');
-    const fills = [one.store.set('k0', 'old'), one.store.setMany([{ key: 'k0', value: 'old' }])];
-    await after(200);
-    const invalidation = invalidate(other.store);
-    await after(800);
-    other.follower.move(address, 'promotion');
-    await after(100, invalidation);
-    one.follower.move(address, 'promotion');
-    expect(await after(100, Promise.all(fills))).toEqual([false, [false]]);
-    expect([stored('k0'), one.errors, other.errors]).toEqual([undefined, [], []]);
+    ['clear()', (store) => store.clear()],
+  ])('that follows a %s is deleted without INFO only if the old value is back', async (_, remove) => {
+    world.reset(false);
+    const process = start();
+    await after(100, remove(process.store));
+    await after(10, process.store.set('k0', 'new'));
+    await reconnect(process);
+    expect(stored('k0')).toBe('new');
+    await crash(process, -Infinity);
+    expect(stored('k0')).toBeUndefined();
   });
 
-  it('is stored with throwOnErrors', async () => {
-    const { store, follower } = start({ throwOnErrors: true });
-    follower.hold('failover');
-    const write = store.set('k0', 'new');
-    await after(1000);
-    follower.move(address, 'promotion');
-    expect([await after(100, write), stored('k0')]).toEqual([true, 'new']);
-  });
-
-  it('does not time out while the new master waits for a replica, and other keys are read', async () => {
-    const { store, follower, errors } = start();
-    follower.hold('failover');
-    const first = store.set('k0', 'new');
-    await after(1000);
-    follower.move(address, 'promotion');
-    follower.hold('few-replicas');
-    await after(7000);
-    const second = store.delete('k1');
-    expect(await after(7000, store.get('k2'))).toBe('old');
-    follower.release('confirmed');
-    expect(await after(100, Promise.all([first, second]))).toEqual([false, true]);
-    expect([stored('k0'), stored('k1'), errors]).toEqual([undefined, undefined, []]);
+  it('is deleted if the record of its tags was lost', async () => {
+    const process = start();
+    await after(20, process.store.set('k0', 'new'));
+    const replicatedUntil = performance.now();
+    await after(10, process.store.set('--cacheable--tags--:default:key:k0', 'tags'));
+    await crash(process, replicatedUntil);
+    expect(stored('k0')).toBeUndefined();
   });
 });
 
@@ -155,17 +108,39 @@ describe('a crash', () => {
     expect(keys.map(stored)).toEqual(keys.map(() => 'new'));
   });
 
-  it('deletes no successful set() with throwOnErrors, even after a delete of its key', async () => {
-    const process = start({ throwOnErrors: true });
-    await after(10, process.store.delete('k0'));
-    await after(10, process.store.setMany(['k0', 'k1'].map((key) => ({ key, value: 'new' }))));
-    // A restarted master proves nothing about the writes that it has.
-    process.client.drop();
-    server.replace(Infinity, false);
-    process.client.reconnect();
-    await after(1000);
-    expect([process.store.state, stored('k0'), stored('k1')]).toEqual(['closed', 'new', 'new']);
+  it('deletes only the lost ones among more than maxKeys set()s', async () => {
+    const process = start({ journal: { maxKeys: 2 } });
+    for (const key of keys.slice(0, 6)) await after(200, process.store.set(key, 'new'));
+    const replicatedUntil = performance.now();
+    for (const key of keys.slice(6)) await after(10, process.store.set(key, 'new'));
+    await crash(process, replicatedUntil);
+    expect(keys.filter((key) => stored(key) !== undefined)).toEqual(keys.slice(0, 6));
   });
+
+  it('deletes none of more than maxKeys set()s if the master restarts', async () => {
+    const process = start({ journal: { maxKeys: 2 } });
+    for (const key of keys) await after(10, process.store.set(key, 'new'));
+    await restart(process, Infinity);
+    expect(keys.map(stored)).toEqual(keys.map(() => 'new'));
+  });
+
+  it('leaves the old value of a lost set() with throwOnErrors', async () => {
+    const process = start({ throwOnErrors: true });
+    await after(20, process.store.set('k0', 'new'));
+    await crash(process, -Infinity);
+    expect(stored('k0')).toBe('old');
+  });
+
+  it.each([false, true])(
+    'keeps a set() that follows a delete, with throwOnErrors %s',
+    async (throwOnErrors) => {
+      const process = start({ throwOnErrors });
+      await after(10, process.store.delete('k0'));
+      await after(10, process.store.setMany(['k0', 'k1'].map((key) => ({ key, value: 'new' }))));
+      await restart(process, Infinity);
+      expect([process.store.state, stored('k0'), stored('k1')]).toEqual(['closed', 'new', 'new']);
+    },
+  );
 
   it.each([
     ['*', 10_000, undefined],
@@ -180,26 +155,26 @@ describe('a crash', () => {
       await after(10, process.store.set('k3', 'earlier'));
       await after(100, process.store.deleteByPattern(glob));
       for (const key of later) await after(10, process.store.set(key, 'new'));
-      server.data.set('cache::k3', 'old');
-      process.client.drop();
-      server.replace(Infinity, false);
-      process.client.reconnect();
-      await after(1000);
+      world.server.data.set('cache::k3', 'old');
+      await restart(process, Infinity);
       expect([...later, 'k3'].map(stored)).toEqual(['new', 'new', 'new', left]);
     },
   );
 
-  it('keeps the set()s that overlap the repetition of a failed clear() with throwOnErrors', async () => {
-    const { store, client } = start({ throwOnErrors: true });
-    client.drop();
-    await after(1000, store.clear().catch(ignore));
-    client.reconnect();
-    while (store.state !== 'closed') await after(1);
-    const writes: Promise<boolean>[] = [];
-    for (const key of keys) await after(writes.push(store.set(key, 'new')) % 2);
-    expect(await after(1000, Promise.all(writes))).not.toContain(false);
-    expect(keys.map(stored)).toEqual(keys.map(() => 'new'));
-  });
+  it.each([false, true])(
+    'keeps the set()s that overlap a repeated clear(), with throwOnErrors %s',
+    async (throwOnErrors) => {
+      const { store, client } = start({ throwOnErrors });
+      client.drop();
+      await after(1000, store.clear().catch(ignore));
+      client.reconnect();
+      while (store.state !== 'closed') await after(1);
+      const writes: Promise<boolean>[] = [];
+      for (const key of keys) await after(writes.push(store.set(key, 'new')) % 2);
+      expect(await after(1000, Promise.all(writes))).not.toContain(false);
+      expect(keys.map(stored)).toEqual(keys.map(() => 'new'));
+    },
+  );
 
   it('restarts an iterator, which yields each entry once', async () => {
     const process = start();
@@ -223,33 +198,46 @@ describe('disconnect() in an outage', () => {
   it('waits for a failed delete and a failed set()', async () => {
     const { store, client } = await withFailedDelete();
     await after(1000, store.set('k1', 'new'));
-    setTimeout(() => client.reconnect(), 14_000);
+    setTimeout(() => client.reconnect(), 12_000);
     await after(15_000, store.disconnect());
     expect([stored('k0'), stored('k1')]).toEqual([undefined, undefined]);
   });
 
-  it('waits for a successful set() that the crash may have lost', async () => {
+  /** Disconnects one store after the other, as Nest does. Returns the seconds that this takes. */
+  async function secondsToDisconnect(...processes: Process[]): Promise<number | undefined> {
+    const startedAt = performance.now();
+    const disconnectAll = async (): Promise<number> => {
+      for (const { store } of processes) await store.disconnect();
+      return Math.round((performance.now() - startedAt) / 1000);
+    };
+    return await after(60_000, disconnectAll());
+  }
+
+  it('does not wait for a change that has succeeded', async () => {
     const process = start();
-    await after(10, process.store.set('k0', 'new'));
-    await Promise.all([crash(process, -Infinity), process.store.disconnect()]);
-    expect(stored('k0')).toBeUndefined();
+    await after(10, process.store.delete('k0'));
+    process.client.drop();
+    expect([await secondsToDisconnect(process), process.errors]).toEqual([0, []]);
   });
 
-  it('rejects after 15 s, and keeps the delete for the next connection', async () => {
-    const { store, client } = await withFailedDelete();
-    const disconnected = store.disconnect().catch((error: unknown) => error);
-    expect(await after(15_500, disconnected)).toMatchObject({ code: 'CLOSED' });
+  it('waits until 15 s after the outage began, once for all stores', async () => {
+    const processes = [await withFailedDelete(), await withFailedDelete(), await withFailedDelete()];
+    await after(7000);
+    expect(await secondsToDisconnect(...processes)).toBe(7);
+  });
+
+  it('does not wait if no sentinel is reachable', async () => {
+    const process = await withFailedDelete();
+    Object.assign(world.deployment.resolver.topology, { sentinels: [{ state: 'lost' }] });
+    expect(await secondsToDisconnect(process)).toBe(0);
+  });
+
+  it('reports the delete that it abandons, and keeps it for the next connection', async () => {
+    const { store, client, errors } = await withFailedDelete();
+    await after(15_500, store.disconnect());
+    expect(errors.at(-1)).toMatchObject({ code: 'CLOSED' });
+    expect(world.warnings).toContainEqual(expect.stringContaining('before Redis accepted all invalidations'));
     client.reconnect();
     expect([await after(100, store.get('k0')), stored('k0')]).toEqual([undefined, undefined]);
-  });
-
-  it("only warns in a shutdown hook of Nest, which would skip the application's other hooks", async () => {
-    const { store } = await withFailedDelete();
-    const stores = [new Keyv({ store })];
-    const provider = {
-      onModuleDestroy: async () => void (await Promise.all(stores.map(async (keyv) => keyv.disconnect()))),
-    };
-    await after(15_500, provider.onModuleDestroy());
-    expect(warnings).toContainEqual(expect.stringContaining('before Redis accepted all invalidations'));
   });
 });

@@ -10,17 +10,19 @@ import { clientKinds, longTimeouts, type TestClient } from './clients.ts';
 
 const { afterAll, beforeAll, describe, vi } = vitest;
 
-/**
- * The published suite is written for Keyv 5. One of its tests expects a boolean where Keyv 6 returns an array. Another
- * shares a store between two namespaces, which the store refuses, because Keyv 6 adds no prefix of its own.
- */
-const onlyForKeyv5 = /nonexistent keys resolves to false|doesn't yield values from other namespaces/;
-const forKeyv6 = {
-  ...vitest,
-  it: (title: string, ...rest: [() => void]) => {
-    if (!onlyForKeyv5.test(title)) vitest.it(title, ...rest);
-  },
-} as typeof vitest;
+/** That test puts two namespaces on one store, which throws. contract.test.ts has it with two stores. */
+const sharedStore = /doesn't yield values from other namespaces/;
+
+function skipping(...titles: RegExp[]): typeof vitest {
+  const it = (title: string, ...rest: [() => void]): void => {
+    if (!titles.some((skipped) => skipped.test(title))) vitest.it(title, ...rest);
+  };
+  return { ...vitest, it } as typeof vitest;
+}
+
+const forKeyv5 = skipping(sharedStore);
+// The suite expects Keyv 5's result of `deleteMany()`.
+const forKeyv6 = skipping(sharedStore, /nonexistent keys resolves to false/);
 
 let cluster: Cluster;
 let resolver: Resolver;
@@ -35,8 +37,8 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-// The suite shares a store between namespaces, and disconnects none of its stores.
-vitest.beforeEach(() => allowWarning(/namespace 'keyv1' with 'keyv2'|500 cache stores/));
+// The suite disconnects none of its stores.
+vitest.beforeEach(() => allowWarning(/500 cache stores/));
 
 // These tests must read an entry within its TTL of one or three seconds, which a stalled process or server cannot promise.
 // They check Keyv's own expiry, so stop its clock, and let Redis keep the entry longer.
@@ -80,7 +82,7 @@ for (const kind of clientKinds) {
       };
       describe('Keyv 5', () => {
         keyvTestSuite(vitest, Keyv, store);
-        keyvIteratorTests(vitest, Keyv, store);
+        keyvIteratorTests(forKeyv5, Keyv, store);
       });
       describe('Keyv 6', () => {
         keyvTestSuite(forKeyv6, Keyv6 as never, store);

@@ -1,6 +1,6 @@
 import type { Follower, HoldReason, Resolver } from '@switchmaster/core';
 import { clock } from '../clock.ts';
-import type { LossDetector } from '../journal/loss-detector.ts';
+import type { LossDetector } from '../recovery/loss-detector.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
 import type { BreakerInput } from './breaker.ts';
 
@@ -25,11 +25,8 @@ export interface FailoverTarget {
 export function followFailovers(resolver: Resolver, target: FailoverTarget): () => void {
   const follower = new StoreFollower(target, resolver.topology.master !== undefined);
   const unfollow = resolver.follow(follower);
-  // A follower joins in a microtask. The resolver then repeats a hold for it, but not `prepare()`.
-  queueMicrotask(() => {
-    const { phase, candidate } = resolver.topology;
-    if (phase === 'following' && candidate) follower.prepare();
-  });
+  // The resolver repeats a hold for a new follower, but not `prepare()`.
+  if (resolver.topology.phase === 'following' && resolver.topology.candidate) follower.prepare();
   const unlisten = resolver.on('switch', ({ from, lossless }) => {
     if (from && lossless === true) target.lossDetector.moveWasLossless();
   });
@@ -61,6 +58,7 @@ class StoreFollower implements Follower {
     if (!this.#target.isAvailable() || queue.areWritesHeld) return;
     queue.suspendTimeouts(maxFailoverWaitMs);
     queue.holdWrites(true);
+    queue.delayInvalidations();
     this.#prepareTimer = clock.setTimeout(() => this.#resumeWrites(), maxPrepareMs).unref();
   }
 
@@ -73,6 +71,7 @@ class StoreFollower implements Follower {
     if (servesReads || isPlanned) queue.suspendTimeouts(maxFailoverWaitMs);
     this.#target.dispatch(servesReads ? 'release' : 'hold');
     this.#holdWrites(servesReads);
+    queue.delayInvalidations();
     queue.extendHeldWrites(this.#plannedAt + maxWriteWaitMs);
   }
 
@@ -84,6 +83,7 @@ class StoreFollower implements Follower {
     this.#target.queue.masterChanged();
     this.#target.lossDetector.masterMayHaveChanged('resolver');
     this.#target.dispatch('move');
+    this.#target.queue.delayInvalidations();
     this.#holdWrites(false);
   }
 

@@ -4,19 +4,18 @@ import { clock, within } from '../clock.ts';
 import { closed, step, type Breaker, type BreakerInput, type BreakerSettings } from './breaker.ts';
 import type { Connection } from '../redis/client.ts';
 import type { Journal } from '../journal/journal.ts';
-import { isTagState } from '../layout/cacheable-tags.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { KeyPrefixes } from '../redis/key-prefix.ts';
 import { RequestQueue } from '../redis/request-queue.ts';
 import { asStoreError, isFromWorkingMaster, isPermanentServerError } from '../redis/server-errors.ts';
-import { Replayer, type ReplayResult } from '../journal/replayer.ts';
-import { LossDetector } from '../journal/loss-detector.ts';
-import { NotSentError } from '../redis/request.ts';
-import { Failure } from './failure.ts';
+import { Replayer, type ReplayResult } from '../recovery/replayer.ts';
+import { LossDetector } from '../recovery/loss-detector.ts';
+import { NotSentError, type RequestOptions } from '../redis/request.ts';
+import { Failure } from '../redis/failure.ts';
 import { followFailovers } from './follow-failovers.ts';
 import { PendingOperations } from './pending-operations.ts';
 
-/** How long `close()` waits for pending invalidations. It outlasts a crash with `down-after-milliseconds 5000`. */
+/** How long after the start of an outage `close()` waits for failed invalidations. It outlasts a crash with `down-after-milliseconds 5000`. */
 const maxCloseWaitMs = 15_000;
 const closeRetryMs = 100;
 
@@ -36,8 +35,9 @@ export interface ProtectedConnectionOptions {
   readonly hasDiscoveryFailed: () => boolean;
   /** Whether the resolver has an error that waiting does not fix. */
   readonly hasFailedPermanently: () => boolean;
-  /** Whether the store has never connected, and every sentinel is unreachable too. There is then no failover to wait for. */
-  readonly hasReachedNothing: () => boolean;
+  readonly windowMs: number;
+  /** Whether every sentinel is unreachable. There is then no failover to wait for. */
+  readonly areSentinelsLost: () => boolean;
   readonly throwsOnErrors: () => boolean;
 }
 
@@ -51,8 +51,8 @@ export interface ProtectedConnectionListener {
   stillFailing(): void;
   /** An invalidation has failed, or a failover may have lost one. */
   pending(): void;
-  /** The connection is closing, and has stopped waiting for its invalidations. Returns the error that it has reported. */
-  abandoned(): SwitchmasterError;
+  /** The connection is closing, and has stopped waiting for its invalidations. */
+  abandoned(): void;
   /** The last command has ended, so the client is no longer needed. */
   closed(): Promise<void>;
 }
@@ -71,8 +71,9 @@ export class ProtectedConnection {
   readonly #replayer: Replayer;
   readonly #lossDetector: LossDetector;
   #followed: { readonly resolver: Resolver; readonly unfollow: () => void } | undefined;
-  #closeDeadline: number | undefined;
-  #abandoned: SwitchmasterError | undefined;
+  /** Since when Redis has been unavailable, or has refused an invalidation. */
+  #outageAt: number | undefined;
+  #hasAbandoned = false;
   #breaker: Breaker = closed;
   #attempt = 0;
   #recovery: Promise<void> | undefined;
@@ -93,14 +94,16 @@ export class ProtectedConnection {
       ready: () => {
         this.#dispatch('ready');
         // A client that is already connected gets here before the queue exists.
-        queueMicrotask(() => this.#follow());
+        queueMicrotask(() => {
+          this.#follow();
+          this.#lossDetector.connected();
+        });
       },
       lost: (cause) => {
         this.#lossDetector.masterMayHaveChanged(cause === 'moved' ? 'client' : 'disconnect');
         this.#dispatch('lost');
       },
       late: () => this.#dispatch('late'),
-      mayDelete: (key) => !options.throwsOnErrors() && !isTagState(key),
     });
     // Operations wait behind the application's messages on the same client, whose resolver the store may not know.
     this.queue.clock.stopWhile(() => remainingPublishDelayMs() > 0);
@@ -112,9 +115,10 @@ export class ProtectedConnection {
       onRejected: (error) => this.#listener.error(error),
     });
     this.#lossDetector = new LossDetector({
+      ...options,
       queue: this.queue,
-      journal: options.journal,
       timeoutMs: writeTimeoutMs,
+      isAvailable: () => this.isAvailable,
       isWritable: () => this.#isWritable,
     });
     this.#follow();
@@ -138,7 +142,7 @@ export class ProtectedConnection {
   }
 
   get hasPendingInvalidations(): boolean {
-    return this.#options.journal.size > 0 || this.#lossDetector.hasUncheckedDeletes;
+    return this.#options.journal.stale.size > 0;
   }
 
   /** True until {@link close} is called. */
@@ -166,6 +170,7 @@ export class ProtectedConnection {
     command: readonly string[],
     timeoutMs: number,
     use: (reply: unknown) => T | Promise<T>,
+    options?: RequestOptions,
   ): Promise<T> {
     const pending = this.#pending.begin();
     const finish = (reply: unknown): T | Promise<T> => {
@@ -174,7 +179,7 @@ export class ProtectedConnection {
     };
     if (this.isBypassed(timeoutMs)) return Promise.resolve(this.#bypass(command)).then(finish);
     // Not `async`: a suspended function uses more memory, and 100,000 requests can be pending at once.
-    return this.queue.request(command, timeoutMs).then(
+    return this.queue.request(command, timeoutMs, options).then(
       (reply) => {
         this.#succeeded();
         return finish(reply);
@@ -188,11 +193,15 @@ export class ProtectedConnection {
   }
 
   /** Pipelines the commands and returns one result for each, as {@link request} does. */
-  async requestAll(commands: readonly (readonly string[])[], timeoutMs: number): Promise<readonly unknown[]> {
+  async requestAll(
+    commands: readonly (readonly string[])[],
+    timeoutMs: number,
+    options?: RequestOptions,
+  ): Promise<readonly unknown[]> {
     if (this.isBypassed(timeoutMs)) return commands.map((command) => this.#bypass(command));
     const pending = this.#pending.begin();
     try {
-      const replies = await this.queue.requestAll(commands, timeoutMs);
+      const replies = await this.queue.requestAll(commands, timeoutMs, options);
       this.#succeeded();
       return replies.map((reply, at) =>
         reply instanceof Error ? this.#failed(reply, commands[at] ?? []) : reply,
@@ -220,7 +229,10 @@ export class ProtectedConnection {
    * Redis stores late.
    */
   async flush(): Promise<void> {
-    if (this.hasPendingInvalidations) this.#listener.pending();
+    if (this.hasPendingInvalidations) {
+      this.#outageAt ??= clock.now();
+      this.#listener.pending();
+    }
     if (this.#isFlushing || !this.#isWritable) return;
     this.#isFlushing = true;
     await new Promise((resolve) => clock.setImmediate(resolve));
@@ -232,6 +244,7 @@ export class ProtectedConnection {
       });
     this.#isFlushing = false;
     if (result === 'failed') this.#dispatch('failure');
+    if (result === 'done' && this.isAvailable) this.#outageAt = undefined;
     this.#schedule();
   }
 
@@ -251,19 +264,20 @@ export class ProtectedConnection {
 
   /**
    * Waits for the operations that have started, and for pending invalidations. If further operations arrive meanwhile,
-   * the connection closes after them, in the background. Resolves with an error if invalidations remain.
+   * the connection closes after them, in the background.
    */
-  async close(): Promise<SwitchmasterError | undefined> {
+  async close(): Promise<void> {
     this.#phase = 'ending';
-    const deadline = (this.#closeDeadline ??= clock.now() + maxCloseWaitMs);
     const started = this.#pending;
     const later = (this.#pending = new PendingOperations());
     await started.untilIdle();
-    if (this.hasPendingInvalidations && !(await this.#finishInvalidations(deadline)))
-      this.#abandoned ??= this.#listener.abandoned();
+    if (this.hasPendingInvalidations && !(await this.#finishInvalidations()) && !this.#hasAbandoned) {
+      this.#hasAbandoned = true;
+      this.#listener.abandoned();
+    }
     if (later.wasUsed) {
       clock.setImmediate(() => void this.close());
-      return this.#abandoned;
+      return;
     }
     this.#phase = 'ended';
     this.#attempt++;
@@ -273,7 +287,6 @@ export class ProtectedConnection {
     this.#lossDetector.close();
     this.queue.close();
     await this.#listener.closed();
-    return this.#abandoned;
   }
 
   get #isWritable(): boolean {
@@ -300,16 +313,16 @@ export class ProtectedConnection {
   }
 
   /** Resolves with `false` if invalidations remain. */
-  async #finishInvalidations(deadline: number): Promise<boolean> {
-    const { journal, hasFailedPermanently, hasReachedNothing } = this.#options;
+  async #finishInvalidations(): Promise<boolean> {
+    const { hasFailedPermanently, areSentinelsLost } = this.#options;
+    const deadline = (this.#outageAt ?? clock.now()) + maxCloseWaitMs;
     while (this.hasPendingInvalidations) {
-      // Closing a client is no sign of a failover, so only the invalidations that have failed count.
       const isClosed =
         this.queue.state.hasClientEnded || (!this.queue.state.usable && this.#isResolverClosed);
-      if (isClosed) return journal.size === 0;
+      if (isClosed) return false;
       await within(Math.max(closeRetryMs, deadline - clock.now()), this.#replayNow());
       if (!this.hasPendingInvalidations) break;
-      if (clock.now() >= deadline || hasReachedNothing() || (!this.isAvailable && hasFailedPermanently()))
+      if (clock.now() >= deadline || areSentinelsLost() || (!this.isAvailable && hasFailedPermanently()))
         return false;
       await within(closeRetryMs);
     }
@@ -361,6 +374,7 @@ export class ProtectedConnection {
     const before = this.#breaker;
     this.#breaker = step(before, input, now, this.#options.breaker);
     if (this.#breaker === before) return;
+    if (!this.isAvailable) this.#outageAt ??= now;
     this.#schedule();
     if (this.#breaker.state !== before.state) this.#listener.state(this.#breaker.state);
     if (this.#breaker.state === 'recovering') this.#recovery = this.#recover();
@@ -373,10 +387,12 @@ export class ProtectedConnection {
     // The resolver notifies its followers one by one, so the client may not have left the old master yet.
     await new Promise((resolve) => clock.setImmediate(resolve));
     if (attempt !== this.#attempt) return;
-    const result = (await this.#lossDetector.requeueLostDeletes()) ? await this.#replayOrDefer() : 'failed';
+    const result = (await this.#lossDetector.check()) ? await this.#replayOrDefer() : 'failed';
     // A newer attempt may have closed the breaker. If this older attempt failed, its keys are back in the
     // journal, so schedule a flush.
     if (attempt !== this.#attempt) return this.#schedule();
+    if (result === 'done' || (!this.hasPendingInvalidations && result !== 'failed'))
+      this.#outageAt = undefined;
     this.#dispatch(result === 'failed' ? 'unrecovered' : 'recovered');
   }
 
@@ -400,7 +416,7 @@ export class ProtectedConnection {
     if (breaker.state === 'open' && breaker.retryAt < Infinity) {
       const delayMs = Math.max(1, Math.ceil(breaker.retryAt - clock.now()));
       this.#timer = clock.setTimeout(() => this.#tick(), delayMs).unref();
-    } else if (breaker.state === 'closed' && this.#options.journal.size > 0) {
+    } else if (breaker.state === 'closed' && this.#options.journal.stale.size > 0) {
       this.#timer = clock.setTimeout(() => void this.flush(), this.#options.breaker.retryMs).unref();
     }
   }

@@ -4,6 +4,7 @@ import type { Journal } from '../journal/journal.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { Memory } from '../memory.ts';
 import type { KeyPrefixes } from '../redis/key-prefix.ts';
+import type { Misses } from './misses.ts';
 
 export interface EntriesOptions {
   readonly connection: ProtectedConnection;
@@ -12,6 +13,7 @@ export interface EntriesOptions {
   readonly layout: Layout;
   readonly prefixes: KeyPrefixes;
   readonly memory: Memory | undefined;
+  readonly misses: Misses;
   readonly readTimeoutMs: number;
   readonly writeTimeoutMs: number;
   readonly clearTimeoutMs: number;
@@ -27,9 +29,4 @@ export async function inBatches<T, Result>(
   for (let at = 0; at < items.length; at += size) batches.push(run(items.slice(at, at + size)));
   await Promise.allSettled(batches);
   return (await Promise.all(batches)).flat();
-}
-
-/** A client can be configured to return buffers. */
-export function asString(reply: unknown): string | undefined {
-  return typeof reply === 'string' ? reply : Buffer.isBuffer(reply) ? reply.toString() : undefined;
 }

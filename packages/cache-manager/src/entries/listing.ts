@@ -1,6 +1,6 @@
 // Applications invalidate by listing keys and deleting them. So a listing is either complete, or rejects.
 
-import { Failure } from '../breaker/failure.ts';
+import { Failure } from '../redis/failure.ts';
 import { mayRestart, restartIfInterrupted, scan, type ScanOptions } from '../redis/scan.ts';
 import type { EntriesOptions } from './common.ts';
 import type { EntryReader } from './reader.ts';
@@ -19,7 +19,7 @@ export async function listKeys({ entries }: Source, prefix: string, glob: string
   const keys = new Set<string>();
   const collect = async (): Promise<void> => {
     for await (const names of scan({ prefix, glob }, () => scanOptionsOf(entries))) {
-      const areInvalid = await Promise.all(names.map(async (name) => await journal.isInvalid(name)));
+      const areInvalid = await Promise.all(names.map(async (name) => await journal.stale.includes(name)));
       for (const [at, name] of names.entries()) if (!areInvalid[at]) keys.add(name.slice(prefix.length));
     }
   };
@@ -58,9 +58,7 @@ async function* scanEntries(
 ): AsyncGenerator<[string, string], void> {
   for await (const page of scan({ prefix }, () => scanOptionsOf(source().entries))) {
     const names = page.filter((name) => !yielded.has(name));
-    const values = await source().reader.readMany(names, (failure) => {
-      throw failure.toError();
-    });
+    const values = await readAll(source(), names);
     for (const [at, name] of names.entries()) {
       const value = values[at];
       if (value === undefined) continue;
@@ -68,6 +66,14 @@ async function* scanEntries(
       yield [name.slice(prefix.length), value];
     }
   }
+}
+
+async function readAll({ entries, reader }: Source, names: string[]): Promise<(string | undefined)[]> {
+  return (await reader.lookUp(names, entries.readTimeoutMs)).map((result) => {
+    reader.count(result);
+    if (result instanceof Failure) throw entries.errors.explain(result.toError());
+    return result;
+  });
 }
 
 function scanOptionsOf({ connection, layout, prefixes, readTimeoutMs }: EntriesOptions): ScanOptions {

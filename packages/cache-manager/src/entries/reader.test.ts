@@ -1,7 +1,7 @@
 import { allowWarning } from '@switchmaster/test-support/warnings';
 import { describe, expect, test, vi } from 'vitest';
 import { createScriptedStore } from '../../test/scripted-store.ts';
-import { Journal } from '../journal/journal.ts';
+import { StaleKeys } from '../journal/stale-keys.ts';
 import type { SwitchmasterStore } from '../store.ts';
 
 describe.each<[string, (store: SwitchmasterStore) => Promise<boolean>]>([
@@ -38,7 +38,7 @@ describe.each<[string, (store: SwitchmasterStore) => Promise<boolean>]>([
     ['no pattern matches', false, Promise.resolve(false), true],
   ])('waits for a deferred comparison: %s', async (__, atStart, atReply, expected) => {
     const [store, client] = await createScriptedStore({ memory: { ttlMs: 60_000 } });
-    using isInvalid = vi.spyOn(Journal.prototype, 'isInvalid');
+    using isInvalid = vi.spyOn(StaleKeys.prototype, 'includes');
     isInvalid.mockReturnValueOnce(atStart).mockReturnValueOnce(atReply);
     expect(await isHit(store)).toBe(expected);
     // Only memory could still serve the value.

@@ -1,43 +1,75 @@
-// Cacheable checks an entry by reading the record of its tags, and then their counters. It keeps the entry in its own memory
-// even if Redis has not stored it, and takes an entry without a record for valid.
+// Cacheable checks an entry by reading the record of its tags, and then their counters. It takes the entry for valid if it
+// finds no record or a read rejects, and deletes an entry that it finds stale. So these reads wait for Redis.
 
-import { Failure } from '../breaker/failure.ts';
-import { entryOfRecord, staleRecord, versionOf } from '../layout/cacheable-tags.ts';
+import { randomInt } from 'node:crypto';
+import { clock, within } from '../clock.ts';
+import { entryOfRecord, isTagCounter, staleRecord, versionOf } from '../layout/cacheable-tags.ts';
+import { Failure } from '../redis/failure.ts';
+import { isFromWorkingMaster, isServerError } from '../redis/server-errors.ts';
 import type { EntriesOptions } from './common.ts';
+import type { EntryReader, ReadResult } from './reader.ts';
 
-/** Corrects the state of Cacheable's tags for the writes that Redis lacks. */
+/** It outlasts a crash with `down-after-milliseconds 5000`. */
+const maxWaitMs = 15_000;
+const retryMs = 100;
+
+/** Reads the state of Cacheable's tags, and corrects it for the writes that Redis lacks. */
 export class TagReads {
   readonly #options: EntriesOptions;
+  readonly #reader: EntryReader;
   readonly #serialize: (value: unknown) => Promise<string>;
 
-  constructor(options: EntriesOptions, serialize: (value: unknown) => Promise<string>) {
+  constructor(options: EntriesOptions, reader: EntryReader, serialize: (value: unknown) => Promise<string>) {
     this.#options = options;
+    this.#reader = reader;
     this.#serialize = serialize;
   }
 
-  correct(
-    names: readonly string[],
-    values: readonly (string | undefined)[],
-  ): Promise<(string | undefined)[]> {
-    return Promise.all(names.map((name, at) => this.#correctOne(name, values[at])));
+  /** What cannot be read makes its entries stale. */
+  async readMany(names: readonly string[]): Promise<(string | undefined)[]> {
+    const results = await this.#retrying((timeoutMs) => this.#reader.lookUp(names, timeoutMs));
+    return await Promise.all(names.map((name, at) => this.#correct(name, results[at])));
   }
 
-  async #correctOne(name: string, stored: string | undefined): Promise<string | undefined> {
-    const { journal } = this.#options;
-    if (journal.counters.isPending(name)) return await this.#serialize((versionOf(stored ?? '') ?? 0) + 1);
+  async #correct(name: string, stored: ReadResult): Promise<string | undefined> {
+    const { stale, unstored } = this.#options.journal;
+    this.#reader.count(stored);
+    if (stored instanceof Failure) return await this.#serialize(unreadable(name));
+    if (stale.counters.has(name)) return await this.#serialize((versionOf(stored ?? '') ?? 0) + 1);
     const entry = entryOfRecord(name);
     if (entry === undefined) return stored;
-    const mayBeUnstored =
-      journal.mayBeUnstored(entry) || (stored === undefined && journal.mayBeUnstored(name));
-    return mayBeUnstored && (await this.#isAbsent(entry)) ? await this.#serialize(staleRecord) : stored;
+    // Cacheable keeps an entry in its own memory even if Redis has not stored it.
+    const mayBeUnstored = unstored.matches(entry) || (stored === undefined && unstored.matches(name));
+    return mayBeUnstored && !(await this.#isStored(entry)) ? await this.#serialize(staleRecord) : stored;
   }
 
-  /** Only proof counts, because Cacheable deletes a stale entry, and its memory should keep serving in an outage. */
-  async #isAbsent(name: string): Promise<boolean> {
-    const { connection, journal, readTimeoutMs } = this.#options;
-    if (!connection.isAvailable) return false;
-    if (await journal.isInvalid(name)) return true;
-    const reply = await connection.request(['EXISTS', name], readTimeoutMs);
-    return !(reply instanceof Failure) && Number(reply) === 0;
+  async #isStored(name: string): Promise<boolean> {
+    const { connection, journal } = this.#options;
+    if (await journal.stale.includes(name)) return false;
+    const [reply] = await this.#retrying((timeoutMs) => connection.requestAll([['EXISTS', name]], timeoutMs));
+    return !(reply instanceof Failure) && Number(reply) > 0;
   }
+
+  /** Repeats a read that a server has refused for now, as with `BUSY`. */
+  async #retrying<T>(read: (timeoutMs: number) => Promise<readonly T[]>): Promise<readonly T[]> {
+    const deadline = clock.now() + maxWaitMs;
+    let results = await read(maxWaitMs);
+    while (results.some(isRefusedForNow) && clock.now() + retryMs < deadline) {
+      await within(retryMs);
+      results = await read(Math.max(retryMs, Math.round(deadline - clock.now())));
+    }
+    return results;
+  }
+}
+
+function isRefusedForNow(result: unknown): boolean {
+  return result instanceof Failure && isServerError(result.cause) && !isFromWorkingMaster(result.cause);
+}
+
+/**
+ * No record has the version that stands for an unreadable counter. It is high, because `invalidateTags()` writes its
+ * successor, and differs each time, because `set()` records it.
+ */
+function unreadable(name: string): unknown {
+  return isTagCounter(name) ? randomInt(2 ** 32, 2 ** 46) : staleRecord;
 }

@@ -4,31 +4,44 @@ const bitsPerKey = 3;
 
 /** A Bloom filter: a set of fixed size that matches every key that was added, and a few others. */
 export class KeyFilter {
-  readonly #bytes = new Uint8Array(bitCount / 8);
+  #bytes: Uint8Array | undefined;
 
   add(key: string): void {
-    for (const bit of bitsOf(key)) this.#include(bit >>> 3, 1 << (bit & 7));
+    this.addHash(hashOf(key));
+  }
+
+  /** Adds the key that has this result of {@link hashOf}. */
+  addHash(hash: number): void {
+    for (const bit of bitsOf(hash)) this.#include(bit >>> 3, 1 << (bit & 7));
   }
 
   addAll(other: KeyFilter): void {
-    other.#bytes.forEach((byte, at) => this.#include(at, byte));
+    other.#bytes?.forEach((byte, at) => this.#include(at, byte));
   }
 
   matches(key: string): boolean {
-    return bitsOf(key).every((bit) => ((this.#bytes[bit >>> 3] ?? 0) & (1 << (bit & 7))) !== 0);
+    const bytes = this.#bytes;
+    if (!bytes) return false;
+    return bitsOf(hashOf(key)).every((bit) => ((bytes[bit >>> 3] ?? 0) & (1 << (bit & 7))) !== 0);
   }
 
   #include(at: number, mask: number): void {
-    this.#bytes[at] = (this.#bytes[at] ?? 0) | mask;
+    const bytes = (this.#bytes ??= new Uint8Array(bitCount / 8));
+    bytes[at] = (bytes[at] ?? 0) | mask;
   }
 }
 
-/** FNV-1a, followed by one round of multiply and shift for each bit. */
-function bitsOf(key: string): number[] {
-  let hash = 0x81_1c_9d_c5;
+/** FNV-1a. */
+export function hashOf(key: string): number {
+  let hash = 0x81_1c_9d_c5 | 0;
   for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01_00_01_93);
+  return hash;
+}
+
+/** One round of multiply and shift for each bit. */
+function bitsOf(keyHash: number): number[] {
   const bits: number[] = [];
-  while (bits.length < bitsPerKey) {
+  for (let hash = keyHash; bits.length < bitsPerKey;) {
     hash = Math.imul(hash ^ (hash >>> 15), 0x85_eb_ca_6b);
     bits.push((hash ^ (hash >>> 13)) & (bitCount - 1));
   }

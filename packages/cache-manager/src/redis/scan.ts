@@ -1,6 +1,4 @@
 import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
-import { matchesAny } from '../journal/matching.ts';
-import { matcherOf, type StaleRange } from '../journal/stale-range.ts';
 import { patternOf } from '../layout/keys.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { KeyPrefixes } from './key-prefix.ts';
@@ -11,8 +9,6 @@ export interface ScanOptions {
   readonly layout: Layout;
   readonly prefixes: KeyPrefixes;
   readonly timeoutMs: number;
-  /** Selects the keys of a page to delete. It is called in the same tick as their `UNLINK`. */
-  readonly deletable?: (keys: string[]) => string[];
 }
 
 /** The batch size of `SCAN` and `UNLINK`, small enough not to block other clients. */
@@ -28,7 +24,7 @@ const maxScanAttempts = 5;
  * @throws SwitchmasterError `SCAN_INTERRUPTED` after the last page, if the pages may have come from different servers.
  */
 export async function* scan(
-  { prefix, glob }: StaleRange,
+  { prefix, glob }: { readonly prefix: string; readonly glob?: string | undefined },
   nextOptions: () => ScanOptions,
 ): AsyncGenerator<readonly string[], void> {
   const generations = new Set<object>();
@@ -63,34 +59,6 @@ export async function restartIfInterrupted(operation: () => Promise<void>): Prom
   }
 }
 
-/** Deletes the cache's keys in the ranges, with one scan for each namespace. Starts over if the master changes. */
-export async function deleteRanges(ranges: readonly StaleRange[], options: ScanOptions): Promise<void> {
-  await restartIfInterrupted(async () => {
-    const { generation } = options.queue;
-    for (const prefix of new Set(ranges.map((range) => range.prefix))) {
-      const within = ranges.filter((range) => range.prefix === prefix);
-      await deleteWithin(prefix, within, options);
-    }
-    // The new master may lack the deletes, even if the scan had already ended.
-    if (generation !== options.queue.generation) throw interruptedError();
-  });
-}
-
-async function deleteWithin(
-  prefix: string,
-  ranges: readonly StaleRange[],
-  options: ScanOptions,
-): Promise<void> {
-  const matchers = ranges.map(matcherOf);
-  const glob = ranges.length === 1 ? ranges[0]?.glob : undefined;
-  for await (const page of scan({ prefix, glob }, () => options)) {
-    const matching: string[] = [];
-    for (const key of page) if (await matchesAny(matchers, key)) matching.push(key);
-    const keys = options.deletable?.(matching) ?? matching;
-    if (keys.length > 0) await options.queue.request(['UNLINK', ...keys], options.timeoutMs);
-  }
-}
-
-function interruptedError(): SwitchmasterError {
+export function interruptedError(): SwitchmasterError {
   return new SwitchmasterError('SCAN_INTERRUPTED', 'The connection to Redis changed during SCAN. Try again.');
 }

@@ -1,7 +1,7 @@
 // Cacheable invalidates a tag by reading its counter and writing the next number. After a failed, outdated or overtaken
 // read, that number is too low, and would make invalidated entries valid again. So every write of a counter raises it.
 
-import { Failure } from '../breaker/failure.ts';
+import { Failure } from './failure.ts';
 import { versionOf } from '../layout/cacheable-tags.ts';
 import type { Command } from './request.ts';
 import { isForbidden } from './server-errors.ts';

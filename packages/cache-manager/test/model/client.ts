@@ -48,11 +48,12 @@ export class Client extends EventEmitter {
     setTimeout(() => this.#step(), 1 + this.#random.below(3));
   }
 
-  drop(): void {
+  /** @param runsSent Whether the server has received the commands that it has not run yet, and runs them later. */
+  drop(runsSent = false): void {
     if (!this.isReady) return;
     this.isReady = false;
     const calls = [...this.#executed.map(({ call }) => call), ...this.#sent];
-    [this.#executed, this.#sent] = [[], []];
+    [this.#executed, this.#sent] = [[], runsSent ? this.#sent : []];
     for (const { reject } of calls) reject(new Error('Socket closed unexpectedly'));
     this.emit('reconnecting');
   }

@@ -9,6 +9,8 @@ export const settings = {
 
 /** A store has replayed its journal this long after a fault: one timeout, and the breaker's longest delay. */
 const recoveryMs = 900;
+/** Deletes wait this much longer after a hold. */
+const delayMs = 1000;
 /** A store learns the master's offset this long after a delete. */
 const checkpointMs = 130;
 /** An idle store can take a tenth of the window, and one more poll, to notice that a delete has left it. */
@@ -20,16 +22,19 @@ export interface Outage {
   /** When the stores have recovered. */
   end: number;
   isPlanned: boolean;
+  /** Whether the replication ID has changed in a way that may have lost writes. */
+  mayLoseWrites: boolean;
   /** An invalidation that returned after this time may be pending, or may have been lost. */
   repeatsFrom: number;
 }
 
 export class Outages {
   readonly #all: Outage[] = [];
-  readonly #allowsInfo: boolean;
+  readonly allowsInfo: boolean;
+  #delayEndsAt = 0;
 
   constructor(allowsInfo: boolean) {
-    this.#allowsInfo = allowsInfo;
+    this.allowsInfo = allowsInfo;
   }
 
   get latest(): Outage | undefined {
@@ -39,28 +44,31 @@ export class Outages {
   async during(fault: Fault): Promise<void> {
     const outage = this.#begin(fault, performance.now());
     await fault.run();
-    outage.end = performance.now() + recoveryMs;
+    this.#delayEndsAt = fault.hasHold ? performance.now() + delayMs : this.#delayEndsAt;
+    outage.end = Math.max(performance.now(), this.#delayEndsAt) + recoveryMs;
   }
 
   between(from: number, to: number): Outage[] {
     return this.#all.filter(({ start, end }) => start <= to && end >= from);
   }
 
-  #begin({ isPlanned, proof, lostMs }: Fault, now: number): Outage {
+  #begin({ isPlanned, proof, lostMs, changesId }: Fault, now: number): Outage {
     const { latest } = this;
     const isFurtherFault = latest !== undefined && latest.end >= now;
-    const hasOffsets = proof === 'offsets' && this.#allowsInfo && !isFurtherFault;
+    const hasOffsets = proof === 'offsets' && this.allowsInfo && !isFurtherFault;
     const from = now - (proof === 'resolver' ? 0 : hasOffsets ? lostMs + checkpointMs : windowMs);
     // A repeated delete can be lost again.
     const repeatsFrom = Math.min(from, ...this.between(from, now).map((earlier) => earlier.repeatsFrom));
+    const mayLoseWrites = changesId && proof !== 'resolver';
     if (!isFurtherFault) {
-      const outage = { start: now, end: Infinity, isPlanned, repeatsFrom };
+      const outage = { start: now, end: Infinity, isPlanned, mayLoseWrites, repeatsFrom };
       this.#all.push(outage);
       return outage;
     }
     return Object.assign(latest, {
       end: Infinity,
       isPlanned: latest.isPlanned && isPlanned,
+      mayLoseWrites: latest.mayLoseWrites || mayLoseWrites || (changesId && !latest.isPlanned),
       repeatsFrom: proof === 'resolver' ? repeatsFrom : Math.min(repeatsFrom, latest.start - windowMs),
     });
   }

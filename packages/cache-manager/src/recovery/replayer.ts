@@ -1,11 +1,14 @@
 import { SwitchmasterError } from '@switchmaster/core';
-import { Failure } from '../breaker/failure.ts';
+import { Failure } from '../redis/failure.ts';
 import { clock } from '../clock.ts';
-import type { Journal } from './journal.ts';
+import type { Call } from '../journal/call.ts';
+import type { Journal } from '../journal/journal.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
 import { isForbidden, isFromWorkingMaster } from '../redis/server-errors.ts';
-import { deleteRanges, maxKeysPerCommand, type ScanOptions } from '../redis/scan.ts';
+import { urgent } from '../redis/request.ts';
+import { maxKeysPerCommand, type ScanOptions } from '../redis/scan.ts';
 import { TagCounters } from '../redis/tag-counters.ts';
+import { deleteRanges } from './delete-ranges.ts';
 
 /**
  * If the journal is empty, recovery deletes this dummy key, because only a successful write proves that the
@@ -25,7 +28,9 @@ export interface ReplayerOptions extends ScanOptions {
 /** `refused`: the master refuses writes for now. `failed`: it is unavailable. In both cases, the keys stay in the journal. */
 export type ReplayResult = 'done' | 'refused' | 'failed';
 
-/** Deletes the journal's keys from Redis, and raises its counters. */
+type StaleKey = readonly [key: string, call: Call];
+
+/** Deletes the stale keys from Redis, and raises the stale counters. */
 export class Replayer {
   readonly #options: ReplayerOptions;
   readonly #tagCounters: TagCounters;
@@ -36,7 +41,7 @@ export class Replayer {
     this.#options = options;
     this.#tagCounters = new TagCounters((command) =>
       options.queue
-        .request(command, options.timeoutMs, true)
+        .request(command, options.timeoutMs, urgent)
         .catch((error: unknown) => new Failure('SET', error)),
     );
   }
@@ -53,14 +58,13 @@ export class Replayer {
    */
   async replay(options: { readonly probe?: boolean } = {}): Promise<ReplayResult> {
     const { journal } = this.#options;
-    // Taking each batch separately needs quadratic time, because a Map iterates over its deleted entries.
-    const all = journal.take(Infinity);
-    const batches: string[][] = options.probe === true && all.length === 0 ? [[]] : [];
+    const all = journal.stale.deletableKeys();
+    const batches: StaleKey[][] = options.probe === true && all.length === 0 ? [[]] : [];
     for (let at = 0; at < all.length; at += maxKeysPerCommand)
       batches.push(all.slice(at, at + maxKeysPerCommand));
     const [deleted, raised] = await Promise.all([
       Promise.all(batches.map((keys) => this.#unlink(keys))),
-      Promise.all(journal.counters.pending().map((name) => this.#raise(name))),
+      Promise.all(journal.stale.counters.names().map((name) => this.#raise(name))),
     ]);
     if (worstOf(deleted) === 'done') void this.clearRanges();
     return worstOf([...deleted, ...raised]);
@@ -72,59 +76,62 @@ export class Replayer {
     return this.#clearing;
   }
 
-  async #unlink(keys: readonly string[]): Promise<ReplayResult> {
+  async #unlink(batch: readonly StaleKey[]): Promise<ReplayResult> {
     const { queue, journal, timeoutMs } = this.#options;
+    const keys = batch.length > 0 ? batch.map(([key]) => key) : [probeKey];
     try {
-      await queue.request(['UNLINK', ...(keys.length > 0 ? keys : [probeKey])], timeoutMs, true);
-      journal.settle(keys, 'done', clock.now());
-      this.#count += keys.length;
-      return 'done';
+      await queue.request(['UNLINK', ...keys], timeoutMs, urgent);
     } catch (error) {
-      if (isForbidden(error)) {
-        // One forbidden key fails the whole command.
-        if (keys.length > 1 && /^NOPERM .*\bkeys?\b/.test(error.message))
-          return worstOf(await Promise.all(keys.map((key) => this.#unlink([key]))));
-        this.#discard(keys, error);
-        return 'done';
-      }
-      journal.settle(keys, 'failed', clock.now());
+      if (isForbidden(error)) return await this.#afterForbidden(batch, error);
       return isFromWorkingMaster(error) ? 'refused' : 'failed';
     }
+    const now = clock.now();
+    for (const [key, call] of batch) {
+      if (journal.stale.remove(key, call.start)) this.#count++;
+      journal.recent.deleted(key, call, now);
+    }
+    return 'done';
+  }
+
+  /** Drops the keys that the user may not delete. Otherwise their reads would miss forever. */
+  async #afterForbidden(batch: readonly StaleKey[], error: Error): Promise<ReplayResult> {
+    const { stale } = this.#options.journal;
+    // One forbidden key fails the whole command.
+    if (batch.length > 1 && /^NOPERM .*\bkeys?\b/.test(error.message)) {
+      const remaining = batch.filter(([key]) => stale.isDeletable(key));
+      return worstOf(await Promise.all(remaining.map((one) => this.#unlink([one]))));
+    }
+    for (const [key, { start }] of batch) stale.remove(key, start);
+    if (batch.length > 0) this.#reportForbidden(batch.length, error);
+    return 'done';
   }
 
   async #raise(name: string): Promise<ReplayResult> {
     const { journal, layout } = this.#options;
-    const { mark } = journal;
+    const start = journal.stale.nextStart();
     const value = layout.values?.pack(raisedCounter) ?? raisedCounter;
     const reply = await this.#tagCounters.raise(['SET', name, value]);
     if (!(reply instanceof Failure)) {
-      journal.raised(name, mark);
+      journal.recent.raised(name, clock.now());
       this.#count++;
-    } else if (isForbidden(reply.cause)) {
-      journal.counters.discard(name);
-      this.#discard([name], reply.cause);
-    } else return isFromWorkingMaster(reply.cause) ? 'refused' : 'failed';
+    } else if (isForbidden(reply.cause)) this.#reportForbidden(1, reply.cause);
+    else return isFromWorkingMaster(reply.cause) ? 'refused' : 'failed';
+    journal.stale.counters.remove(name, start);
     return 'done';
   }
 
-  #discard(keys: readonly string[], cause: unknown): void {
-    const { journal, onRejected } = this.#options;
-    journal.discard(keys);
-    if (keys.length === 0) return;
-    const message = `Redis rejected the deletion of ${keys.length} stale cache keys, so they may be served again: ${String(cause)}`;
-    onRejected(new SwitchmasterError('AUTH_REFUSED', message, { cause }));
+  #reportForbidden(count: number, cause: unknown): void {
+    const message = `Redis rejected the deletion of ${count} stale cache keys, so they may be served again: ${String(cause)}`;
+    this.#options.onRejected(new SwitchmasterError('AUTH_REFUSED', message, { cause }));
   }
 
   async #clearAll(): Promise<void> {
-    const { journal } = this.#options;
+    const ranges = this.#options.journal.stale.ranges();
     try {
-      const { mark } = journal;
-      const ranges = journal.ranges();
-      await deleteRanges(ranges, { ...this.#options, deletable: (keys) => journal.deletable(keys) });
-      for (const range of ranges) journal.cleared(range, clock.now(), mark);
+      await deleteRanges(ranges, this.#options);
       this.#count += ranges.length;
     } catch {
-      // The ranges stay in the journal, so the next replay retries them.
+      // The ranges stay stale, so the next replay retries them.
     }
   }
 }

@@ -2,32 +2,40 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { useFakeClock, useRealClock } from '../../test/fake-clock.ts';
 import { clock } from '../clock.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
-import { Journal } from './journal.ts';
+import { createJournal } from '../journal/journal.ts';
 import { LossDetector } from './loss-detector.ts';
 
 beforeEach(useFakeClock);
 afterEach(useRealClock);
 
 const windowMs = 1000;
+const call = { prefix: '', start: 1 };
 const oldMaster = (offset: number): string => `role:master\nmaster_replid:old\nmaster_repl_offset:${offset}`;
 const promotedAt = (offset: number): string =>
   `role:master\nmaster_replid:new\nmaster_replid2:old\nsecond_repl_offset:${offset + 1}`;
 
 /** Deletes `a` before the offset 100, and `b` before 200. */
 async function deleteTwoKeys() {
-  const journal = new Journal({ maxKeys: 10, windowMs });
+  const journal = createJournal({ maxKeys: 10, windowMs }, () => false);
   const queue = { generation: 0, request: vi.fn<() => Promise<string>>() };
-  const options = { journal, timeoutMs: 500, isWritable: vi.fn<() => boolean>(() => true) };
+  const options = {
+    journal,
+    windowMs,
+    timeoutMs: 500,
+    isAvailable: () => true,
+    throwsOnErrors: () => false,
+    isWritable: vi.fn<() => boolean>(() => true),
+  };
   const detector = new LossDetector({ ...options, queue: queue as unknown as RequestQueue });
   for (const [key, offset] of Object.entries({ a: 100, b: 200 })) {
     queue.request.mockResolvedValue(oldMaster(offset));
-    journal.deleted([key], clock.now(), journal.mark);
+    journal.recent.deleted(key, call, clock.now());
     await vi.advanceTimersByTimeAsync(100);
   }
   const repeatedOn = async (info: string): Promise<string[]> => {
     queue.request.mockResolvedValue(info);
-    expect(await detector.requeueLostDeletes()).toBe(true);
-    return journal.take(Infinity);
+    expect(await detector.check()).toBe(true);
+    return journal.stale.deletableKeys().map(([key]) => key);
   };
   return { ...options, queue, detector, repeatedOn };
 }
@@ -57,7 +65,6 @@ test.each([
     if (report === 'lossless') detector.moveWasLossless();
     else detector.masterMayHaveChanged(report);
   }
-  expect(detector.hasUncheckedDeletes).toBe(repeated.length > 0);
   expect(await repeatedOn(promotedAt(100))).toEqual(repeated);
 });
 
@@ -76,14 +83,14 @@ test.each<[string, (queue: { generation: number }) => Promise<string>]>([
   queue.request.mockImplementation(() => reply(queue));
   await vi.advanceTimersByTimeAsync(2 * windowMs);
   detector.masterMayHaveChanged('disconnect');
-  expect(await detector.requeueLostDeletes()).toBe(false);
+  expect(await detector.check()).toBe(false);
   expect(await repeatedOn(promotedAt(100))).toEqual(['b']);
 });
 
 test('a poll without a position proves no delete', async () => {
   const { detector, journal, queue, repeatedOn } = await deleteTwoKeys();
   queue.request.mockRejectedValue(new Error('ERR refused'));
-  journal.deleted(['c'], clock.now(), journal.mark);
+  journal.recent.deleted('c', call, clock.now());
   await vi.advanceTimersByTimeAsync(100);
   detector.masterMayHaveChanged('disconnect');
   expect(await repeatedOn(promotedAt(200))).toEqual(['c']);
@@ -100,7 +107,7 @@ test('the time without a writable master does not count towards `windowMs`', asy
 test('a position does not prove a delete that succeeded after it was requested', async () => {
   const { detector, journal, queue, repeatedOn } = await deleteTwoKeys();
   queue.request.mockImplementationOnce(async () => {
-    journal.deleted(['c'], clock.now(), journal.mark);
+    journal.recent.deleted('c', call, clock.now());
     return oldMaster(200);
   });
   await vi.advanceTimersByTimeAsync(100);

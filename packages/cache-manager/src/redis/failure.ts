@@ -1,6 +1,6 @@
 import type { SwitchmasterError } from '@switchmaster/core';
-import { NotSentError } from '../redis/request.ts';
-import { asStoreError } from '../redis/server-errors.ts';
+import { NotSentError } from './request.ts';
+import { asStoreError } from './server-errors.ts';
 
 /** Returned instead of a reply when a command was skipped, was rejected or timed out. */
 export class Failure {

@@ -1,0 +1,31 @@
+import { clock } from '../clock.ts';
+import type { Journal } from '../journal/journal.ts';
+import { RecentKeys } from '../journal/recent-keys.ts';
+
+const maxKeys = 10_000;
+/** A `set()` that follows a miss later than this is not taken for its fill. */
+const maxLoadMs = 5000;
+
+/** The keys that Redis has just reported as absent. A `set()` of such a key is a fill: it stores what a loader has read. */
+export class Misses {
+  readonly #journal: Journal;
+  readonly #misses = new RecentKeys<{ readonly at: number; readonly lastStart: number }>(maxKeys);
+
+  constructor(journal: Journal) {
+    this.#journal = journal;
+  }
+
+  /** @param lastStart The `start` of the last call before the read. */
+  replied(key: string, exists: boolean, lastStart: number): void {
+    if (exists) this.#misses.take(key);
+    else this.#misses.set(key, { at: clock.now(), lastStart });
+  }
+
+  /** Whether a write of `key` that begins now is a fill. Only the first write after a miss is one. */
+  takeFill(key: string): boolean {
+    const miss = this.#misses.take(key);
+    if (!miss || clock.now() - miss.at > maxLoadMs) return false;
+    const { stale, recent } = this.#journal;
+    return !stale.isBeingWritten(key) && !recent.isWrittenAfter(key, miss.lastStart);
+  }
+}

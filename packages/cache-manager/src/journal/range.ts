@@ -1,0 +1,32 @@
+import { isTagState } from '../layout/cacheable-tags.ts';
+import { compileGlob } from '../layout/glob.ts';
+import { patternOf } from '../layout/keys.ts';
+import type { Call } from './call.ts';
+import type { KeyFilter } from './key-filter.ts';
+import type { Matcher } from './matching.ts';
+
+/** Keys that must be found with `SCAN`: those under `prefix` that match `glob` or `filter`, or all if it has neither. */
+export interface Range extends Call {
+  readonly glob?: string | undefined;
+  readonly filter?: KeyFilter | undefined;
+}
+
+/** Every read is compared with every pending pattern. */
+export const maxPatterns = 1000;
+
+export function isPattern({ glob = '*' }: Range): boolean {
+  return glob !== '*';
+}
+
+/** All filters of a namespace have the same ID. */
+export function idOf({ prefix, glob = '*', filter }: Range): string {
+  return JSON.stringify(filter ? [prefix] : [prefix, glob]);
+}
+
+/** The state of a tag is deleted only with its whole namespace, because the remaining entries depend on it. */
+export function matcherOf({ prefix, glob = '*', filter }: Range): Matcher {
+  if (filter) return (key) => key.startsWith(prefix) && filter.matches(key) && !isTagState(key);
+  if (glob === '*') return (key) => key.startsWith(prefix);
+  const matches = compileGlob(patternOf(prefix, glob));
+  return (key) => matches(key) && !isTagState(key);
+}

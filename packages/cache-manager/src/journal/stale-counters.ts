@@ -1,0 +1,35 @@
+/** The counters of Cacheable's tags that have to be raised again. Deleting one would make invalidated entries valid. */
+export class StaleCounters {
+  readonly #max: number;
+  /** Maps each counter to the `start` from which a call replaces its failure. */
+  readonly #counters = new Map<string, number>();
+
+  constructor(max: number) {
+    this.#max = max;
+  }
+
+  get size(): number {
+    return this.#counters.size;
+  }
+
+  has(name: string): boolean {
+    return this.#counters.has(name);
+  }
+
+  names(): string[] {
+    return [...this.#counters.keys()];
+  }
+
+  hasCapacityFor(name: string): boolean {
+    return this.#counters.size < this.#max || this.#counters.has(name);
+  }
+
+  add(name: string, start: number): void {
+    this.#counters.set(name, start);
+  }
+
+  /** Records the success of the call at `start`. */
+  remove(name: string, start: number): void {
+    if ((this.#counters.get(name) ?? Infinity) <= start) this.#counters.delete(name);
+  }
+}

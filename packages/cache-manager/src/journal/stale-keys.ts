@@ -1,0 +1,155 @@
+import type { Call } from './call.ts';
+import { KeyFilter } from './key-filter.ts';
+import { matchesAny, type Matcher, type MatchResult } from './matching.ts';
+import { idOf, isPattern, matcherOf, maxPatterns, type Range } from './range.ts';
+import type { RecentChanges } from './recent-changes.ts';
+import { StaleCounters } from './stale-counters.ts';
+
+type Writes = Pick<RecentChanges, 'isWrittenAfter' | 'hasForgottenWritesAfter'>;
+
+/**
+ * The keys that must be deleted before they can be read again, because a call has failed or a failover has lost it.
+ * Beyond `maxKeys`, they move into a {@link KeyFilter}.
+ *
+ * The order of the calls decides, not that of their results. A key stays stale until its latest failed call has been
+ * repeated, or a later call has succeeded. So a delete that fails at once wins over an earlier `set()` that is still queued.
+ */
+export class StaleKeys {
+  readonly counters: StaleCounters;
+  readonly #maxKeys: number;
+  readonly #writes: Writes;
+  readonly #isOnlyCopy: () => boolean;
+  readonly #keys = new Map<string, Call>();
+  readonly #ranges = new Map<string, { readonly range: Range; readonly matches: Matcher }>();
+  /** The number of writes of each key that have no result yet. */
+  readonly #pendingWrites = new Map<string, number>();
+  /** Those of `#ranges`. The array is replaced instead of changed, because a deferred search may still use it. */
+  #matchers: readonly Matcher[] | undefined;
+  #lastStart = 0;
+
+  constructor(maxKeys: number, writes: Writes, isOnlyCopy: () => boolean) {
+    this.counters = new StaleCounters(maxKeys);
+    this.#maxKeys = maxKeys;
+    this.#writes = writes;
+    this.#isOnlyCopy = isOnlyCopy;
+  }
+
+  /** The number of keys, ranges and counters. */
+  get size(): number {
+    return this.#keys.size + this.#ranges.size + this.counters.size;
+  }
+
+  /** The `start` of the latest call. */
+  get lastStart(): number {
+    return this.#lastStart;
+  }
+
+  /** Returns the `start` of a call that begins now. */
+  nextStart(): number {
+    return ++this.#lastStart;
+  }
+
+  /** Whether the value of `key` in Redis may be stale at the time of the call. */
+  includes(key: string): MatchResult {
+    if (this.size === 0) return false;
+    if (this.#keys.has(key)) return true;
+    this.#matchers ??= Array.from(this.#ranges.values(), ({ matches }) => matches);
+    return matchesAny(this.#matchers, key);
+  }
+
+  /** Like {@link add}, within the limit of `maxKeys`. */
+  addFailed(key: string, call: Call): void {
+    const isFull = this.#keys.size >= this.#maxKeys && !this.#keys.has(key);
+    // A filter would also delete other keys, and the caller learns of the failure.
+    if (isFull && this.#isOnlyCopy()) return;
+    this.add(key, call);
+    if (isFull) this.#moveToFilter(call.prefix);
+  }
+
+  /** Makes `key` stale, unless a write that followed `call` has succeeded. */
+  add(key: string, call: Call): void {
+    const hasLaterFailure = (this.#keys.get(key)?.start ?? 0) > call.start;
+    if (!hasLaterFailure && !this.#writes.isWrittenAfter(key, call.start)) this.#keys.set(key, call);
+  }
+
+  /** Records the success of the call at `start`. Returns whether that has ended the staleness of `key`. */
+  remove(key: string, start: number): boolean {
+    return this.#keys.size > 0 && (this.#keys.get(key)?.start ?? Infinity) <= start && this.#keys.delete(key);
+  }
+
+  /** Like {@link addRange}. Returns `false` if there is no capacity for another pattern. */
+  addFailedRange(range: Range): boolean {
+    const isFull = this.#ranges.size >= maxPatterns && !this.#ranges.has(idOf(range));
+    if (isFull && isPattern(range)) return false;
+    this.addRange(range);
+    return true;
+  }
+
+  /** Merges the range with an earlier one of the same ID. */
+  addRange(added: Range): void {
+    const earlier = this.#ranges.get(idOf(added))?.range;
+    if (added.filter && added.filter !== earlier?.filter) earlier?.filter?.addAll(added.filter);
+    const range = { ...(earlier ?? added), start: Math.max(added.start, earlier?.start ?? 0) };
+    this.#ranges.set(idOf(range), { range, matches: this.matcherOf(range) });
+    this.#matchers = undefined;
+  }
+
+  /** Records that a scan has deleted `range`. A filter that has grown meanwhile stays. */
+  removeRange(range: Range): void {
+    const stale = this.#ranges.get(idOf(range))?.range;
+    if (stale !== range && (range.filter || (stale?.start ?? 0) > range.start)) return;
+    this.#ranges.delete(idOf(range));
+    this.#matchers = undefined;
+  }
+
+  /** Matches the keys of `range`, except those that a later call has written. */
+  matcherOf(range: Range): Matcher {
+    const matches = matcherOf(range);
+    const { start } = range;
+    const mayDeleteAny = (): boolean => !(this.#isOnlyCopy() && this.#writes.hasForgottenWritesAfter(start));
+    return (key) => matches(key) && !this.#writes.isWrittenAfter(key, start) && mayDeleteAny();
+  }
+
+  ranges(): Range[] {
+    return Array.from(this.#ranges.values(), ({ range }) => range);
+  }
+
+  /**
+   * The keys that may be deleted now. A delete would overtake an earlier write that is still queued, and could follow a
+   * later one.
+   */
+  deletableKeys(): [key: string, call: Call][] {
+    return [...this.#keys].filter(([key]) => this.isDeletable(key));
+  }
+
+  isDeletable(key: string): boolean {
+    return this.#keys.has(key) && !this.isBeingWritten(key);
+  }
+
+  isBeingWritten(key: string): boolean {
+    return this.#pendingWrites.has(key);
+  }
+
+  beginWrite(key: string): void {
+    this.#pendingWrites.set(key, (this.#pendingWrites.get(key) ?? 0) + 1);
+  }
+
+  endWrite(key: string): void {
+    const count = this.#pendingWrites.get(key) ?? 0;
+    if (count > 1) this.#pendingWrites.set(key, count - 1);
+    else this.#pendingWrites.delete(key);
+  }
+
+  #moveToFilter(prefix: string): void {
+    const empty = { prefix, start: 0, filter: new KeyFilter() };
+    const { filter = empty.filter } = this.#ranges.get(idOf(empty))?.range ?? {};
+    let start = 0;
+    for (const [key, call] of this.#keys) {
+      if (!key.startsWith(prefix)) continue;
+      filter.add(key);
+      start = Math.max(start, call.start);
+      this.#keys.delete(key);
+    }
+    this.addRange({ prefix, start, filter });
+  }
+}

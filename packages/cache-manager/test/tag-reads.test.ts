@@ -1,0 +1,54 @@
+// Cacheable takes an entry for valid unless it finds it stale, and deletes a stale one.
+
+import { CacheTags } from '@cacheable/utils';
+import { Keyv } from 'keyv';
+import { describe, expect, it } from 'vitest';
+import { after, SimulatedStores, type Process } from './simulated-stores.ts';
+
+const world = new SimulatedStores();
+
+describe.each([false, true])('with throwOnErrors %s', (throwOnErrors) => {
+  /** The entry `invalid` has an older version of its tag than `valid`. */
+  async function withTwoEntries(): Promise<[CacheTags, Process]> {
+    const process = world.start({ throwOnErrors });
+    const store = new Keyv({ store: process.store, namespace: 'cache', useKeyPrefix: false });
+    const tags = new CacheTags({ store: store.on('error', () => {}) });
+    await after(50, tags.setKeyTags('invalid', ['product']));
+    await after(50, tags.invalidateTag('product'));
+    await after(50, tags.setKeyTags('valid', ['product']));
+    return [tags, process];
+  }
+
+  const outages: [string, (process: Process) => void][] = [
+    ['down', ({ client }) => client.drop()],
+    ['busy', () => (world.server.refusal = 'BUSY')],
+  ];
+
+  it.each(outages)('a read of tags waits while Redis is %s', async (_, fail) => {
+    const [tags, process] = await withTwoEntries();
+    fail(process);
+    const staleKeys = tags.getStaleKeys(['invalid', 'valid']);
+    await after(9000);
+    world.server.refusal = undefined;
+    process.client.reconnect();
+    expect(await after(6000, staleKeys)).toEqual(['invalid']);
+  });
+
+  it.each(outages)('entries are stale once Redis has been %s for 15 s', async (_, fail) => {
+    const [tags, process] = await withTwoEntries();
+    fail(process);
+    expect(await after(31_000, tags.getStaleKeys(['invalid', 'valid']))).toEqual(['invalid', 'valid']);
+  });
+
+  it('an entry is stale if only its counter cannot be read', async () => {
+    const [tags, { client }] = await withTwoEntries();
+    const send = client.sendCommand.bind(client);
+    client.sendCommand = (args) =>
+      args[0] === 'GET' && args[1]?.includes(':tag:')
+        ? Promise.reject(new Error('NOPERM no access'))
+        : send(args);
+    await after(50, tags.setKeyTags('recorded meanwhile', ['product']));
+    const names = ['invalid', 'valid', 'recorded meanwhile'];
+    expect(await after(50, tags.getStaleKeys(names))).toEqual(names);
+  });
+});

@@ -1,0 +1,195 @@
+// A set() that has waited is stored, and does not undo what another process has done meanwhile.
+
+import { describe, expect, it } from 'vitest';
+import type { StoreOptions, SwitchmasterStore } from '../src/index.ts';
+import { address, after, SimulatedStores, type Process } from './simulated-stores.ts';
+
+const world = new SimulatedStores();
+const { start, stored } = world;
+
+type Call = (store: SwitchmasterStore) => Promise<unknown>;
+
+const counter = '--cacheable--tags--:default:tag:product';
+
+function writesOf(key: string): [string, Call][] {
+  return [
+    ['set()', (store) => store.set(key, 'waited')],
+    ['setMany()', async (store) => (await store.setMany([{ key, value: 'waited' }]))[0]],
+  ];
+}
+
+const deletes: [string, Call][] = [
+  ['delete()', (store) => store.delete('k0')],
+  ['deleteMany()', (store) => store.deleteMany(['k0'])],
+  ['deleteByPattern()', (store) => store.deleteByPattern('k?')],
+  ['clear()', (store) => store.clear()],
+];
+
+/** Makes the calls during a hold, and lets everything finish. */
+async function duringHold<T>(
+  { store, follower }: Process,
+  call: (one: SwitchmasterStore) => Promise<T>,
+): Promise<T | undefined> {
+  follower.hold('failover');
+  const result = call(store);
+  await after(1000);
+  follower.move(address, 'promotion');
+  return await after(1100, result);
+}
+
+describe.each(writesOf('k0'))('%s', (_, write) => {
+  it.each([false, true])(
+    'is stored after a planned failover, with throwOnErrors %s',
+    async (throwOnErrors) => {
+      const process = start({ throwOnErrors });
+      expect([await duringHold(process, write), stored('k0'), process.errors]).toEqual([true, 'waited', []]);
+    },
+  );
+
+  it('is stored if its connection is reset', async () => {
+    const { store, client } = start();
+    const written = write(store);
+    client.drop();
+    await after(50);
+    client.reconnect();
+    expect([await after(100, written), stored('k0')]).toEqual([true, 'waited']);
+  });
+
+  it.each(deletes)(
+    "does not undo another process's later %s, although it moves later",
+    async (__, remove) => {
+      const [one, other] = [start(), start()];
+      for (const { follower } of [one, other]) follower.hold('failover');
+      const written = write(one.store);
+      await after(200);
+      const removed = remove(other.store).then(() => stored('k0'));
+      await after(800);
+      other.follower.move(address, 'promotion');
+      await after(900);
+      one.follower.move(address, 'promotion');
+      expect(await after(300, Promise.all([written, removed]))).toEqual([true, undefined]);
+      expect([stored('k0'), one.errors, other.errors]).toEqual([undefined, [], []]);
+    },
+  );
+
+  it.each(deletes)('keeps its order with an earlier and a later %s of its own store', async (__, remove) => {
+    const process = start();
+    await duringHold(process, (store) => Promise.all([remove(store), write(store)]));
+    expect(stored('k0')).toBe('waited');
+    await duringHold(process, (store) => Promise.all([write(store), remove(store)]));
+    expect(stored('k0')).toBeUndefined();
+  });
+});
+
+describe('after a hold', () => {
+  it.each<[string, Call, waitsMs: number]>([
+    ['a delete', (store) => store.delete('k0'), 1000],
+    ['invalidateTag()', (store) => store.set(counter, '{"value":1}'), 1000],
+    ['a set()', (store) => store.set('k0', 'new'), 0],
+    ['a read', (store) => store.get('k0'), 0],
+    ['the deletion of a record of tags', (store) => store.delete('--cacheable--tags--:default:key:k0'), 0],
+  ])('only an invalidation waits for a second: %s', async (_, call, waitsMs) => {
+    const process = start();
+    process.follower.hold('failover');
+    process.follower.move(address, 'promotion');
+    const movedAt = performance.now();
+    await after(20);
+    const waitedMs = await after(
+      2000,
+      call(process.store).then(() => performance.now() - movedAt),
+    );
+    expect([waitedMs, process.errors]).toEqual([expect.closeTo(waitsMs, -2), []]);
+  });
+
+  it('nothing times out while the new master waits for a replica, and other keys are read', async () => {
+    const { store, follower, errors } = start();
+    follower.hold('failover');
+    const first = store.set('k0', 'new');
+    await after(1000);
+    follower.move(address, 'promotion');
+    follower.hold('few-replicas');
+    await after(7000);
+    const second = store.delete('k1');
+    expect(await after(7000, store.get('k2'))).toBe('old');
+    follower.release('confirmed');
+    expect([await after(900, first), stored('k1')]).toEqual([true, 'old']);
+    expect([await after(200, second), stored('k0'), stored('k1'), errors]).toEqual([
+      true,
+      'new',
+      undefined,
+      [],
+    ]);
+  });
+});
+
+describe.each(writesOf('absent'))('a waiting %s, if another process stores its key first,', (_, write) => {
+  const miss: Call = (store) => after(10, store.get('absent'));
+
+  async function result(
+    before: (process: Process) => Promise<unknown>,
+    options?: StoreOptions,
+  ): Promise<unknown[]> {
+    const process = start({ memory: { ttlMs: 1 }, ...options });
+    await before(process);
+    world.server.data.set('cache::absent', 'newer');
+    return [await duringHold(process, write), await after(10, process.store.get('absent'))];
+  }
+
+  it.each<[string, Call]>([
+    ['get()', (store) => store.get('absent')],
+    ['getMany()', (store) => store.getMany(['absent'])],
+    ['has()', (store) => store.has('absent')],
+  ])('leaves that value after a miss of %s', async (__, read) => {
+    expect(await result(({ store }) => after(1500, read(store)))).toEqual([true, 'newer']);
+  });
+
+  it.each<[string, (process: Process) => Promise<unknown>, StoreOptions?]>([
+    ['without a miss', async () => {}],
+    ['with throwOnErrors', ({ store }) => miss(store), { throwOnErrors: true }],
+    ['long after a miss', ({ store }) => after(6000, store.get('absent'))],
+    [
+      'after a miss and a set()',
+      ({ store }) => miss(store).then(() => after(10, store.set('absent', 'first'))),
+    ],
+    [
+      'after a miss that overlapped a set()',
+      ({ store }) => after(10, Promise.all([store.getMany(['absent']), store.set('absent', 'first')])),
+    ],
+    [
+      'after a miss and a hit',
+      async ({ store }) => {
+        await miss(store);
+        world.server.data.set('cache::absent', 'other');
+        await miss(store);
+      },
+    ],
+    [
+      'after a failed read',
+      async ({ store }) => {
+        world.server.refusal = 'BUSY';
+        await miss(store);
+        world.server.refusal = undefined;
+      },
+    ],
+  ])('replaces that value %s', async (__, before, options) => {
+    expect(await result(before, options)).toEqual([true, 'waited']);
+  });
+});
+
+it('a fill that has not waited replaces any value', async () => {
+  const { store } = start();
+  await after(10, store.get('absent'));
+  world.server.data.set('cache::absent', 'other');
+  expect([await after(10, store.set('absent', 'new')), stored('absent')]).toEqual([true, 'new']);
+});
+
+it('a waiting fill replaces the deleted value that a crash has brought back', async () => {
+  const { store, client } = start();
+  await after(10, store.delete('k0'));
+  await after(10, store.get('k0'));
+  client.drop();
+  world.server.replace(-Infinity);
+  const written = store.set('k0', 'new');
+  client.reconnect();
+  expect([await after(1000, written), stored('k0')]).toEqual([true, 'new']);
+});
