@@ -32,7 +32,8 @@ const columns: readonly {
   {
     key: 'lost',
     heading: 'Lost',
-    meaning: 'Acknowledged, but missing on the master. For the cache: an outdated read.',
+    meaning:
+      'Acknowledged, but missing on the master. For the cache: an outdated read, or a set() that a planned failover has dropped.',
     format: ({ lost }, isVerifying) => (isVerifying && lost === 0 ? 'pending' : formatCount(lost)),
     bad: (totals) => totals.lost > 0,
   },

@@ -98,6 +98,18 @@ test('a planned failover loses no write in the switchmaster lanes, but some in t
     { shouldRetry: (error) => error instanceof StallError },
   ));
 
+test('after a planned failover, the cache lane counts a set() whose key is missing', async () => {
+  const { page, example } = running;
+  const master = await example.cluster.master();
+  // The newest key has not been verified yet.
+  const keys = (await master.command('KEYS', 'quotes::code:*')) as readonly string[];
+  const newest = Math.max(...keys.map((key) => Number(key.split(':').at(-1))));
+  expect(await master.command('DEL', `quotes::code:${newest}`)).toBe(1);
+  await waitForProgress(page);
+  await waitForVerification(page);
+  expect(page.totals.get('cache-manager')?.lost).toBe(1);
+});
+
 test('a lane can be disabled, enabled and given a new rate', async () => {
   const { page } = running;
   const off = await page.post('/api/lanes/nestjs', { enabled: false });

@@ -16,6 +16,7 @@ function start(lanes: readonly LaneState[]) {
     intervals: new Subject<Interval>(),
     changes: new Subject<void>(),
     recordFault: vi.fn<() => void>(),
+    expectStoredSets: vi.fn<(isExpected: boolean) => void>(),
   };
   new AccountService(load as unknown as LoadGenerator, monitor as TopologyMonitor, events).onModuleInit();
   const received: Update[] = [];
@@ -65,4 +66,14 @@ test('the numbers keep changing after the result, also for a lane that is off', 
   app.load.lanes = [laneState({ enabled: false }, { lost: 458, longestGapMs: 20_000 })];
   app.tick();
   expect(app.received.at(-1)).toMatchObject({ verdict: { state: 'final' }, lanes: app.load.lanes });
+});
+
+test.each<{ faults: FaultName[]; isExpected: boolean }>([
+  { faults: ['failover', 'stop-sentinel'], isExpected: true },
+  { faults: ['failover', 'kill'], isExpected: false },
+  { faults: ['freeze'], isExpected: false },
+])('after $faults, every set() of the cache must be stored: $isExpected', ({ faults, isExpected }) => {
+  const app = start([]);
+  for (const fault of faults) app.inject(fault);
+  expect(app.load.expectStoredSets).toHaveBeenLastCalledWith(isExpected);
 });

@@ -5,6 +5,7 @@ import { TopologyMonitor } from '../cluster/topology-monitor.ts';
 import { LoadGenerator } from '../load/load-generator.ts';
 import type { Account, Sample, Verdict } from '../page/messages.ts';
 import { PageEvents, type Update } from '../page/page-events.ts';
+import { isPlannedFailover } from './incident.ts';
 import { Timeline } from './timeline.ts';
 import { startsIncident, updateVerdict, type VerdictEvent } from './verdict.ts';
 
@@ -65,7 +66,9 @@ export class AccountService implements OnModuleInit, OnModuleDestroy {
   #apply(event: VerdictEvent): void {
     if (startsIncident(this.#verdict, event)) this.#load.recordFault();
     const current = { at: Date.now(), lanes: this.#load.lanes, topology: this.#topology.topology };
-    this.#verdict = updateVerdict(this.#verdict, event, current);
+    const verdict = updateVerdict(this.#verdict, event, current);
+    this.#verdict = verdict;
+    this.#load.expectStoredSets(verdict.state !== 'idle' && isPlannedFailover(verdict.incident));
   }
 
   #publish(samples: readonly Sample[]): void {

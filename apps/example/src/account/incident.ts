@@ -16,6 +16,11 @@ export function hasCrash({ faults }: Incident): boolean {
   return faults.some(({ name }) => crashes.has(name));
 }
 
+/** Whether the master was replaced by planned failovers only. */
+export function isPlannedFailover(incident: Incident): boolean {
+  return incident.faults.some(({ name }) => name === 'failover') && !hasCrash(incident);
+}
+
 export function withReport(incident: Incident, { fault, state, at, reason }: FaultReport): Incident {
   switch (state) {
     case 'begun': {

@@ -5,6 +5,8 @@ import { expect, test, vi } from 'vitest';
 import { cacheWorkload } from './cache-workload.ts';
 import { WriteLog } from './write-log.ts';
 
+const sets = { add: async (): Promise<void> => {}, verify: async (): Promise<boolean[]> => [] };
+
 /** A fake endpoint that returns version 2 for every update, and `version` for every read. */
 async function endpoint(version: number): Promise<AsyncDisposable & { readonly url: string }> {
   const server = createServer(({ method }, response) => {
@@ -29,7 +31,7 @@ test.each([
 ])('a read that returns $what counts as $counts', async ({ served, counts }) => {
   await using server = await endpoint(served);
   const count = vi.fn<(what: string) => void>();
-  const work = await cacheWorkload(() => server.url).start({ writeLog: new WriteLog(), count });
+  const work = await cacheWorkload(() => server.url, sets).start({ writeLog: new WriteLog(), count });
   await work.operate();
   work.close();
   expect(count.mock.calls.flat()).toEqual(counts);

@@ -1,4 +1,5 @@
 import type { Quote } from '../features/quotes/quotes.service.ts';
+import type { CacheSets } from './cache-sets.ts';
 import type { WorkloadContext, Workload } from './workload.ts';
 
 /** One cached resource. Operations on it never overlap, so its expected version is always known. */
@@ -17,11 +18,12 @@ const timeoutMs = 30_000;
 
 /**
  * Reads and updates the cached endpoint over HTTP. A read that returns an outdated version after an
- * acknowledged update counts as lost, because the update's cache invalidation did not survive.
+ * acknowledged update counts as lost, because the update's cache invalidation did not survive. Each
+ * operation also stores a new key, because a dropped `set()` of the endpoint would only look like a miss.
  *
  * @param baseUrl Called when the workload starts, because the port is not known earlier.
  */
-export function cacheWorkload(baseUrl: () => string): Workload {
+export function cacheWorkload(baseUrl: () => string, sets: Pick<CacheSets, 'add' | 'verify'>): Workload {
   return {
     kind: 'cache',
     ratePerSecond: 100,
@@ -34,7 +36,7 @@ export function cacheWorkload(baseUrl: () => string): Workload {
           return { path, visits: i, version: (await update(url + path)).version };
         }),
       );
-      const operate = async (): Promise<void> => {
+      const visit = async (): Promise<void> => {
         const item = idle.shift();
         if (!item) throw new Error('More concurrent operations than items.');
         try {
@@ -46,8 +48,14 @@ export function cacheWorkload(baseUrl: () => string): Workload {
           idle.push(item);
         }
       };
+      const operate = async (): Promise<void> => {
+        // Both must end first, or the next operation could find no idle item.
+        const results = await Promise.allSettled([visit(), sets.add(recorder.writeLog)]);
+        for (const result of results) if (result.status === 'rejected') throw result.reason;
+      };
       return { operate, close: () => {} };
     },
+    verify: (writes, master) => sets.verify(writes, master),
   };
 }
 

@@ -60,6 +60,8 @@ export class LaneCounters {
       this.#total.lost += 1;
       if (at > this.#faultAt - replicationMs) this.#sinceFault.lost += 1;
     }
+    // A cache that cannot store a value still serves its requests.
+    if (this.#kind === 'cache') return;
     while ((this.#starts[0] ?? Infinity) <= at) this.#verifiedGap.restartAt(this.#starts.shift() ?? at);
     this.#verifiedGap.extendTo(at, at > this.#faultAt);
     if (!isLost) this.#verifiedGap.restartAt(at);

@@ -10,6 +10,7 @@ import type { LaneInfo, WriteClient } from '../lanes/lane.ts';
 import { openNodeRedisSentinel } from '../lanes/node-redis-sentinel.ts';
 import { openNodeRedis } from '../lanes/node-redis.ts';
 import type { LaneName } from '../page/messages.ts';
+import type { CacheSets } from './cache-sets.ts';
 import { cacheWorkload } from './cache-workload.ts';
 import { queueWorkload } from './queue-workload.ts';
 import type { Workload } from './workload.ts';
@@ -20,6 +21,7 @@ export interface LaneDependencies {
   readonly settings: SettingsService;
   readonly emails: EmailsService;
   readonly emailsProcessor: EmailsProcessor;
+  readonly cacheSets: CacheSets;
   readonly cluster: Cluster;
   /** The URL of the application itself. */
   readonly baseUrl: () => string;
@@ -27,7 +29,7 @@ export interface LaneDependencies {
 
 /** All lanes, in display order. A lane is one client under constant load. */
 export function createLanes(dependencies: LaneDependencies): [LaneInfo, Workload][] {
-  const { resolver, settings, emails, emailsProcessor, cluster, baseUrl } = dependencies;
+  const { resolver, settings, emails, emailsProcessor, cacheSets, cluster, baseUrl } = dependencies;
   const sentinels = (): { host: string; port: number }[] =>
     cluster.sentinels.map((sentinel) => ({ ...sentinel }));
   return [
@@ -49,8 +51,8 @@ export function createLanes(dependencies: LaneDependencies): [LaneInfo, Workload
       writeWorkload('nestjs', async () => ({ set: (key, value) => settings.set(key, value), close() {} })),
     ],
     [
-      ours('cache-manager', '@switchmaster/cache-manager', 'HTTP requests to a cached endpoint.'),
-      cacheWorkload(baseUrl),
+      ours('cache-manager', '@switchmaster/cache-manager', 'Requests a cached endpoint, and calls set().'),
+      cacheWorkload(baseUrl, cacheSets),
     ],
     [
       ours('bullmq', 'BullMQ', 'A queue and its worker, on an injected client.'),

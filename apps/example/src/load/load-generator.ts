@@ -1,7 +1,9 @@
 import { once } from 'node:events';
+import { CACHE_MANAGER, type Cache } from '@nestjs/cache-manager';
 import { ConflictException, Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
 import type { Resolver } from '@switchmaster/core';
 import { InjectResolver } from '@switchmaster/nestjs';
+import type { Keyv } from 'keyv';
 import { Subject } from 'rxjs';
 import { TestCluster } from '../cluster/test-cluster.ts';
 import { EmailsProcessor } from '../features/emails/emails.processor.ts';
@@ -9,6 +11,7 @@ import { EmailsService } from '../features/emails/emails.service.ts';
 import { SettingsService } from '../features/settings/settings.service.ts';
 import { LaneMetrics } from '../metrics/lane-metrics.ts';
 import type { LaneRequest, LaneState, Sample } from '../page/messages.ts';
+import { CacheSets } from './cache-sets.ts';
 import { createLanes } from './lanes.ts';
 import { type LaneInterval, LaneRunner } from './lane-runner.ts';
 
@@ -37,6 +40,7 @@ export class LoadGenerator implements OnModuleDestroy {
   readonly intervals: Subject<Interval> = new Subject();
   /** A lane was enabled or disabled, or its rate changed. */
   readonly changes: Subject<void> = new Subject();
+  readonly #cacheSets: CacheSets;
   #timer: NodeJS.Timeout | undefined;
   #sampledAt = 0;
   /** The URL of the application itself. */
@@ -49,12 +53,15 @@ export class LoadGenerator implements OnModuleDestroy {
     @Inject(EmailsService) emails: EmailsService,
     @Inject(EmailsProcessor) emailsProcessor: EmailsProcessor,
     @Inject(LaneMetrics) metrics: LaneMetrics,
+    @Inject(CACHE_MANAGER) cache: Cache,
   ) {
+    this.#cacheSets = new CacheSets(cache.stores[0] as Keyv);
     this.runners = createLanes({
       resolver,
       settings,
       emails,
       emailsProcessor,
+      cacheSets: this.#cacheSets,
       cluster,
       baseUrl: () => this.#url,
     }).map(([info, workload]) => new LaneRunner(info, workload, metrics));
@@ -106,6 +113,11 @@ export class LoadGenerator implements OnModuleDestroy {
 
   recordFault(): void {
     for (const runner of this.runners) runner.recordFault();
+  }
+
+  /** Sets whether the cache lane counts a `set()` that is not stored. */
+  expectStoredSets(isExpected: boolean): void {
+    this.#cacheSets.mustBeStored = isExpected;
   }
 
   #sample(): void {

@@ -1,6 +1,7 @@
 import type { OpenClient } from '../lanes/lane.ts';
 import type { LaneName } from '../page/messages.ts';
-import type { Workload } from './workload.ts';
+import type { MasterConnection, Workload } from './workload.ts';
+import type { LoggedWrite } from './write-log.ts';
 
 /** Each operation sets a new key and logs the write for verification. */
 export function writeWorkload(lane: LaneName, open: OpenClient): Workload {
@@ -28,11 +29,20 @@ export function writeWorkload(lane: LaneName, open: OpenClient): Workload {
       return { operate, close: () => client.close() };
     },
     verify: async (logged, master) => {
-      const keys = logged.map(({ key }) => key);
-      const values = (await master.command('MGET', ...keys)) as readonly unknown[];
-      // Verified keys are deleted to keep memory use constant. A failure here must not discard the result.
-      await master.command('UNLINK', ...keys).catch(() => {});
+      const values = await takeValues(logged, master);
       return logged.map(({ value }, i) => values[i] === value);
     },
   };
+}
+
+/** Reads the keys of the writes, and deletes them to keep memory use constant. A missing value is `null`. */
+export async function takeValues(
+  writes: readonly LoggedWrite[],
+  master: MasterConnection,
+): Promise<readonly unknown[]> {
+  const keys = writes.map(({ key }) => key);
+  const values = (await master.command('MGET', ...keys)) as readonly unknown[];
+  // A failure here must not discard the result.
+  await master.command('UNLINK', ...keys).catch(() => {});
+  return values;
 }

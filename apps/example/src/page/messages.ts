@@ -98,7 +98,7 @@ export interface Totals {
   readonly hung: number;
   /**
    * Acknowledged writes that were missing on the master after the cluster had settled. For the cache lane:
-   * outdated reads.
+   * outdated reads, and `set()`s that were missing after a planned failover.
    */
   readonly lost: number;
   /** Acknowledged but not yet verified. */
