@@ -128,7 +128,7 @@ function notesOn({ faults, moves, refusal }: Incident, { topology, verdict }: Mo
     refusal && `${refusal.title} was not possible: ${refusal.reason}`,
     moves > 1 && `The sentinels failed over ${moves} times.`,
     moves > expected &&
-      'On a busy machine, they can replace a healthy master. Any client can lose writes then.',
+      'On a busy machine, the sentinels can replace a healthy master. Any client can lose writes then.',
     !hasMajority(topology.sentinels) &&
       !isInHeadline &&
       'If the master fails now, no failover is possible without a majority of the sentinels.',
