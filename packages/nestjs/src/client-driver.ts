@@ -39,12 +39,12 @@ export function fingerprintOf(...options: object[]): { readonly fingerprint: str
 }
 
 /** What a built-in driver tells the module about its options. */
-export interface MisplacedNames {
+export interface UnappliedNames {
   /** The names of the resolver options among them. */
   readonly resolverNames?: readonly string[];
 }
 
-export function misplacedNamesOf(options: object): MisplacedNames {
+export function unappliedNamesOf(options: object): UnappliedNames {
   return { resolverNames: resolverNamesIn(options) };
 }
 

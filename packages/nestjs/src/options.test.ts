@@ -10,8 +10,7 @@ test.each<[string, string, ClientDriver | false]>([
   ['db', 'nodeRedis({ database })', nodeRedis()],
   ['databaseId', 'nodeRedis({ database })`, or the same with nodeRedisPool()', nodeRedisPool()],
   ['lazyConnect', 'the node-redis adapter uses no such option', nodeRedis()],
-  ['database', 'nodeRedis({ database })', false],
-  ['databaseId', 'ioredis({ db })', false],
+  ['database', 'to the driver in `client`', false],
   ['db', 'configure the custom client in its driver', { ...ioredis(), library: 'custom' }],
 ])('the advice for `%s` depends on the driver: %s', (name, advice, client) => {
   expect(() => parseOptions({ name: 'mymaster', sentinels: [], client, [name]: 1 })).toThrow(advice);

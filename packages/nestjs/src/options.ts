@@ -10,7 +10,6 @@ import {
   checkDeploymentKeys,
   clientHints,
   clientOptionNames,
-  likelyLibrary,
   resolverNames,
   validate,
 } from '@switchmaster/core/internal';
@@ -121,7 +120,7 @@ export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOpti
   rejectExtras(resolver);
   checkDeploymentKeys(resolver, {
     context: 'forRoot() or forRootAsync()',
-    forClient: hintsForDriver(client, Object.keys(resolver)),
+    forClient: hintsForDriver(client),
     ownNames: moduleOptionNames,
   });
   if (onClientCreated !== undefined && typeof onClientCreated !== 'function') {
@@ -140,8 +139,9 @@ export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOpti
   };
 }
 
-function hintsForDriver(driver: unknown, names: readonly string[]): (key: string) => validate.Hint {
-  const library = isClientDriver(driver) ? driver.library : likelyLibrary(names, ['ioredis', 'node-redis']);
+function hintsForDriver(driver: unknown): (key: string) => validate.Hint {
+  if (!isClientDriver(driver)) return () => 'pass client options to the driver in `client`';
+  const { library } = driver;
   if (library === 'ioredis') return clientHints(library, (keys) => `use \`client: ioredis({ ${keys} })\``);
   if (library !== 'node-redis') return () => `configure the ${library} client in its driver instead`;
   return clientHints(

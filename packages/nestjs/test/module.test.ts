@@ -387,7 +387,7 @@ describe('invalid options fail the startup with an error that names them', () =>
     ['sentinels[0].port', { sentinels: [{ host: 's1', port: 0 }] }],
     ['hold.timeoutMs', { hold: { timeoutMs: -1 } }],
     ['sentinel.password', { sentinel: { username: 'u' } }],
-    ['client: ioredis({ db, keyPrefix })', { db: 1, keyPrefix: 'a:', client: undefined }],
+    ['client: ioredis({ db, keyPrefix })', { db: 1, keyPrefix: 'a:', client: ioredis() }],
     ['host', { host: 's1' }],
     ['name', { name: 'a', sentinels: 'redis+sentinel://s1/b' }],
     ['connectionName', { connectionName: 'a:b' }],

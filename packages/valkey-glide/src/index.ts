@@ -1,5 +1,5 @@
 import type { Deployment, Resolver } from '@switchmaster/core';
-import { checkFirstArgument, checkMisplacedOptions } from '@switchmaster/core/internal';
+import { checkFirstArgument, checkResolverOptions } from '@switchmaster/core/internal';
 import type { GlideClient } from '@valkey/valkey-glide';
 import { Calls } from './calls.ts';
 import { createFacade } from './methods.ts';
@@ -25,6 +25,6 @@ export type { GlideOptions } from './options.ts';
  */
 export function createGlideClient(source: Resolver | Deployment, options: GlideOptions = {}): GlideClient {
   checkFirstArgument(source, 'createGlideClient', 'GLIDE');
-  checkMisplacedOptions(options, source);
+  checkResolverOptions(options, source);
   return createFacade(new Calls(source, options));
 }

@@ -1,5 +1,6 @@
 import {
   createServers,
+  databaseIn,
   formatDeploymentUrl,
   parseDeploymentUrl,
   splitUrls,
@@ -55,17 +56,19 @@ export function asSingleUrl(text: string): string {
   return splitUrls(text).length > 1 ? formatDeploymentUrl(parseDeploymentUrl(text, 'sentinels')) : text;
 }
 
-/** Turns `redis://s1:26379/0` into `redis+sentinel://s1:26379`. */
+/** Turns `redis://s1:26379/2` into `redis+sentinel://s1:26379?db=2`. */
 export function asSentinelUrl(text: string): string {
   if (!isPlainUrl(text)) return text;
   return partsOf(text)
-    .map((parts) => formatServers({ ...parts, scheme: parts.scheme.replace(/^\w+$/, '$&+sentinel') }))
+    .map((parts) => formatServers(parts, parts.scheme.replace(/^\w+$/, '$&+sentinel')))
     .join(',');
 }
 
-/** Removes the master name and the database. */
+/** Removes the master name. */
 export function withoutName(text: string): string {
-  return partsOf(text).map(formatServers).join(',');
+  return partsOf(text)
+    .map((parts) => formatServers(parts))
+    .join(',');
 }
 
 /** Removes everything but the schemes and the hosts. Returns `undefined` if the text is not a URL. */
@@ -79,7 +82,9 @@ function partsOf(text: string): UrlParts[] {
 }
 
 /** Keeps unknown parameters, so that core refuses them: one may ask for TLS. */
-function formatServers({ scheme, login, hosts, query }: UrlParts): string {
+function formatServers(parts: UrlParts, scheme = parts.scheme): string {
+  const { login, hosts, query } = parts;
   const pairs = query.split('&').filter((pair) => !/^((db|database|sentinel_?master_?id)=|$)/i.test(pair));
+  if (databaseIn(parts) > 0) pairs.unshift(`db=${databaseIn(parts)}`);
   return `${scheme}://${login === undefined ? '' : `${login}@`}${hosts}${pairs.length > 0 ? '?' : ''}${pairs.join('&')}`;
 }

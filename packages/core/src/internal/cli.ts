@@ -8,9 +8,10 @@ export { decodeRaisedDownAfter } from '../guard/down-after-override.ts';
 export { decodePause, encodePause } from '../guard/pause.ts';
 export { parseMonitoredMaster, type MonitoredMaster } from '../guard/queries.ts';
 export { countKeys, lossOnResync, mayReplaceMaster } from '../guard/restarted-master.ts';
-export { checkVariables } from '../options/check-variables.ts';
 export { settingsFromEnv } from '../options/environment.ts';
-export { splitUrls, urlParts, type UrlParts } from '../options/url-parts.ts';
+export { checkVariables } from '../options/refusals/check-variables.ts';
+export { foreignVariablesIn } from '../options/refusals/foreign-variables.ts';
+export { databaseIn, splitUrls, urlParts, type UrlParts } from '../options/url-parts.ts';
 export { formatDeploymentUrl, parseDeploymentUrl } from '../options/url.ts';
 export { envVarNamesFor, type DeploymentEnvironment, type ServerEnvironment } from '../options/variables.ts';
 export {

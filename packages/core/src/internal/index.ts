@@ -2,9 +2,7 @@
 
 export { clientLeases } from '../adapter/client-leases.ts';
 export { isConnectedBrand } from '../adapter/is-connected.ts';
-export { checkMisplacedOptions, resolverNamesIn } from '../adapter/misplaced-options.ts';
-export { checkUnusedUrl, logRestrictions, needsHook, preloadSettings } from '../adapter/preload.ts';
-export { hasPlainNodes, unappliedServerOptions, valuesInEffect } from '../adapter/values-in-effect.ts';
+export { logRestrictions, needsHook, preloadSettings } from '../adapter/preload.ts';
 export { addressKey, parseAddress, sameAddress } from '../address.ts';
 export { providerCredentials } from '../auth/client-credentials.ts';
 export { BlockingOrder, type BlockingTimer } from '../commands/blocking-order.ts';
@@ -26,12 +24,6 @@ export { debug } from '../debug.ts';
 export { renameOptionsInError } from '../errors.ts';
 export { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
 export { parseLocation } from '../options/addresses.ts';
-export {
-  clientFactoryNames,
-  clientHints,
-  likelyLibrary,
-  type ClientLibrary,
-} from '../options/client-hints.ts';
 export { parseDurable, parseReadReplicas, parseRole, withClientDefaults } from '../options/client.ts';
 export { defaultCommandTimeoutMs } from '../options/deployment.ts';
 export {
@@ -41,8 +33,19 @@ export {
   pickHookOptions,
   type FailoverOptions,
 } from '../options/failover.ts';
-export { clientOptionNames, replacementFor } from '../options/hints.ts';
 export { checkDeploymentKeys, checkFirstArgument, resolverNames } from '../options/names.ts';
+export { appliedBy } from '../options/refusals/applied.ts';
+export {
+  clientFactoryNames,
+  clientHints,
+  clientOptionNames,
+  likelyLibrary,
+  type ClientLibrary,
+} from '../options/refusals/client-hints.ts';
+export { replacementFor } from '../options/refusals/hints.ts';
+export { refuseOptions, refuseUnapplied, wantedOption, type Wanted } from '../options/refusals/refuse.ts';
+export { checkResolverOptions, resolverNamesIn } from '../options/refusals/resolver-options.ts';
+export { wantedByUrlOption } from '../options/refusals/wanted-by-url.ts';
 export { warnIgnoredOnce } from '../options/warnings.ts';
 export { warn, type WarningCode } from '../process-warning.ts';
 export { defaultInternals, internalsOf, isResolver } from '../resolver/internals.ts';

@@ -1,4 +1,5 @@
-import { formatAddress } from '../address.ts';
+import { formatAddress, type ServerKind } from '../address.ts';
+import { tlsFromEnv } from '../cross-copy.ts';
 import { SwitchmasterError } from '../errors.ts';
 import type { GuardSettings } from '../guard/types.ts';
 import { duration, invalid, kindOf, knownKeys, missing, show, unset } from '../validate.ts';
@@ -15,10 +16,10 @@ import type { ParsedNodeSetOptions } from '../standalone/types.ts';
 import { parseLocation, parseAddressMap, expectedAddresses, type Location } from './addresses.ts';
 import { parseReplicaSelector } from './client.ts';
 import type { Deployment, ResolverOptions, SentinelSetOptions } from './types.ts';
-import { serverOptionHint } from './hints.ts';
+import { serverOptionHint } from './refusals/hints.ts';
 import { checkDeploymentKeys, resolverNames, setNames, setOnlyNames } from './names.ts';
 import { parseFailoverOptions, parseGuard, type FailoverSettings } from './failover.ts';
-import { parseServerOptions } from './server.ts';
+import { parseServerOptions, type ServerOptions } from './server.ts';
 import { isUrl, type DeploymentUrl } from './url.ts';
 import { warnIgnored, warnIgnoredOnce } from './warnings.ts';
 
@@ -48,8 +49,9 @@ export function parseResolverOptions(
   context = 'createResolver()',
 ): ParsedResolverOptions {
   checkDeploymentKeys(deployment, { context });
-  const options: AnyOptions = typeof deployment === 'string' ? { url: deployment } : deployment;
-  const set = sharedSetOf(options);
+  const given: AnyOptions = typeof deployment === 'string' ? { url: deployment } : deployment;
+  const set = sharedSetOf(given);
+  const options = withTlsFromEnv(given);
   const location: Location = set ? { kind: 'sentinel', addresses: [] } : locationOf(options);
   const node = parseServerOptions('node', location.url, options.node);
   const dialOptions = parseDialOptions(options);
@@ -77,6 +79,18 @@ export function parseResolverOptions(
     // The guard needs sentinels.
     guard: undefined,
   };
+}
+
+/** `{ ...optionsFromEnv(), node: { password } }` replaces the whole of `node`, and must not turn its TLS off. */
+function withTlsFromEnv(options: AnyOptions): AnyOptions {
+  const fromEnv = Reflect.get(options, tlsFromEnv) as Record<ServerKind, ServerOptions['tls']> | undefined;
+  if (!fromEnv) return options;
+  const withTls = (kind: ServerKind, server: ServerOptions = {}): ServerOptions =>
+    // An invalid value is reported later.
+    fromEnv[kind] && kindOf(server) === 'an object' && (server.tls ?? undefined) === undefined
+      ? { ...server, tls: fromEnv[kind] }
+      : server;
+  return { ...options, node: withTls('node', options.node), sentinel: withTls('sentinel', options.sentinel) };
 }
 
 /** The URL's password is that of the nodes too. If they use TLS, it must not reach a sentinel in plain text. */
@@ -155,11 +169,11 @@ function parseDialOptions(options: AnyOptions): DialOptions {
 /** Returns the sentinel set passed in `sentinels`, if any. Options that belong to the set are rejected here. */
 function sharedSetOf(options: AnyOptions): SentinelSet | undefined {
   if (!isSentinelSet(options.sentinels)) return undefined;
-  const misplaced = setOnlyNames.find((key) => options[key] !== undefined);
-  if (misplaced)
+  const unapplied = setOnlyNames.find((key) => options[key] !== undefined);
+  if (unapplied)
     throw new SwitchmasterError(
       'INVALID_OPTION',
-      `\`${misplaced}\` cannot be set when \`sentinels\` is a sentinel set. Pass it to createSentinelSet().`,
+      `\`${unapplied}\` cannot be set when \`sentinels\` is a sentinel set. Pass it to createSentinelSet().`,
     );
   return options.sentinels;
 }

@@ -1,17 +1,20 @@
 import { defaultPorts, formatAddress, isPort, type ServerKind } from '../address.ts';
+import { tlsFromEnv } from '../cross-copy.ts';
 import { renameOptionsInError, SwitchmasterError } from '../errors.ts';
 import { invalid, show } from '../validate.ts';
 import { parseAddressString, parseLocation, type Location } from './addresses.ts';
 import type { ResolverOptions } from './types.ts';
 import { credentialOrigins, parseServerOptions, type ServerOptions } from './server.ts';
 import * as setting from './settings.ts';
-import { allowsPlainNodes } from './applied-settings.ts';
-import { checkVariables, foreignSentinelVariables } from './check-variables.ts';
+import { checkVariables } from './refusals/check-variables.ts';
+import { foreignSentinelVariables } from './refusals/variable-warnings.ts';
 import { expandJsonAddresses } from './json-addresses.ts';
 import { splitUrls } from './url-parts.ts';
 import { formatDeploymentUrl, isUrl, parseSentinelUrl, splitAddresses } from './url.ts';
 import {
+  allowsPlainNodes,
   envVarNamesFor,
+  sourceIn,
   urlVariableIn,
   valueOf,
   variableIn,
@@ -57,20 +60,21 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
   const { name, url, database, mapAddress, timeoutMs } = settings;
   const sentinels = url ?? listedSentinels(env, settings);
   if (sentinels === undefined) throw noAddressError(env);
-  const variable = url === undefined ? variableIn(env, 'sentinels') : urlVariableIn(env);
   const location = parseLocation(
     sentinels,
-    variable ?? 'REDIS_HOST',
+    sourceIn(env),
     url !== undefined && isUrl(url) ? 'node' : 'sentinel',
   );
   for (const message of checkVariables(env, settings, location)) warnIgnored(message);
   const node = serverOptions(env, settings.node, 'node');
+  const sentinel = serverOptions(env, settings.sentinel, 'sentinel');
   const isNodePlain = location.url?.secure && allowsPlainNodes(env, settings);
   return {
     sentinels: locationOption(sentinels, location, database),
     name: location.url?.name ?? name,
-    sentinel: serverOptions(env, settings.sentinel, 'sentinel'),
+    sentinel,
     node: isNodePlain ? Object.assign(node ?? {}, { tls: false }) : node,
+    ...((node?.tls || sentinel?.tls) && { [tlsFromEnv]: { node: node?.tls, sentinel: sentinel?.tls } }),
     ...(mapAddress && { mapAddress: setting.addressMap(mapAddress, () => 'SWITCHMASTER_MAP_ADDRESS') }),
     ...(timeoutMs !== undefined && { connectTimeoutMs: timeoutMs, commandTimeoutMs: timeoutMs }),
   };

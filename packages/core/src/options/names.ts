@@ -3,8 +3,8 @@
 import { hasBrand, resolverBrand } from '../cross-copy.ts';
 import { SwitchmasterError } from '../errors.ts';
 import { knownKeys, unset, type Hint } from '../validate.ts';
-import { clientFactoryNames, clientHints, likelyLibrary, type ClientLibrary } from './client-hints.ts';
-import { clientOptionNames, replacementFor } from './hints.ts';
+import { clientHints, clientOptionNames, type ClientLibrary } from './refusals/client-hints.ts';
+import { replacementFor } from './refusals/hints.ts';
 import type { ResolverOptions } from './types.ts';
 
 export const setOnlyNames = ['sentinel', 'pingIntervalMs', 'refreshIntervalMs', 'backoff'] as const;
@@ -38,12 +38,6 @@ export interface Caller {
   readonly ownNames?: readonly string[];
 }
 
-function forAnyClient(source: unknown): (key: string) => Hint {
-  const library = likelyLibrary(Object.keys(source ?? {}));
-  const factory = clientFactoryNames[library];
-  return clientHints(library, (keys) => `use the client's options, as in ${factory}(resolver, { ${keys} })`);
-}
-
 /**
  * Throws if resolver options have unknown keys, and says where each belongs. A package calls this before it creates
  * the resolver, so that the error names the function that the user called. Resolvers and URLs pass.
@@ -53,7 +47,7 @@ export function checkDeploymentKeys(source: unknown, caller: Caller): void {
   if (typeof source === 'string' || hasBrand(source, resolverBrand)) return;
   if (source === undefined)
     throw new SwitchmasterError('INVALID_OPTION', `${context} expects options or a URL, got ${unset}`);
-  const { forClient = forAnyClient(source) } = caller;
+  const { forClient = "use the client's options, under the name that its library documents" } = caller;
   knownKeys(source, context, [...resolverNames, ...ownNames], (key) => {
     if (!clientOptionNames.has(key)) return replacementFor(key) ?? hintFor?.(key);
     return hintFor?.(key) ?? (typeof forClient === 'string' ? forClient : forClient(key));

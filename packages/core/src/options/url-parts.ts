@@ -26,6 +26,15 @@ export function urlParts(text: string): UrlParts {
   return { scheme, login: at === -1 ? undefined : rest.slice(0, at), hosts, path, query, fragment };
 }
 
+/** The database that a URL names, or 0. Unlike `parseDeploymentUrl()`, it accepts unknown parameters and paths. */
+export function databaseIn({ scheme, path, query, fragment }: UrlParts): number {
+  const startsWithName = /[+-]sentinel/i.test(scheme) && !fragment && !/sentinel_?master_?id=/i.test(query);
+  const inQuery = [...query.matchAll(/(?:^|&)(?:db|database)=(\d+)/gi)].map(([, number]) => number);
+  return (
+    [...path.split('/').slice(startsWithName ? 1 : 0), ...inQuery].map(Number).find((one) => one > 0) ?? 0
+  );
+}
+
 /**
  * The index of the `@` that ends the credentials, or -1. Passwords often have an unescaped `@` or `?`, both there and in
  * the query. So the query starts at a known parameter, or at any parameter that follows a port or a path.

@@ -80,3 +80,18 @@ export function urlVariableIn(env: Environment): string | undefined {
     /^\s*((redis|valkey)s?[+-])?sentinel:/i.test(valueOf(env, name));
   return envVarNamesFor('url').find(hasSentinels) ?? variableIn(env, 'url');
 }
+
+/** The variable that has the address. */
+export function sourceIn(env: Environment): string {
+  return variableIn(env, 'sentinels') ?? urlVariableIn(env) ?? 'REDIS_HOST';
+}
+
+/** Whether a `REDIS_*` variable is one that is read. */
+export function isOwnVariable(name: string): boolean {
+  return Object.values(commonVariables).some((names) => names.includes(name));
+}
+
+/** Whether the nodes of a `rediss+sentinel:` URL use plain text. `REDIS_TLS=0` is often a default, so it is not enough. */
+export function allowsPlainNodes(env: Environment, { node }: DeploymentEnvironment): boolean {
+  return node.tls === false && variableIn(env, 'node.tls') !== 'REDIS_TLS';
+}

@@ -1,8 +1,13 @@
 import { setImmediate } from 'node:timers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isSwitchmasterError, type FailoverStream, type Resolver } from '@switchmaster/core';
+import {
+  isSwitchmasterError,
+  SwitchmasterError,
+  type FailoverStream,
+  type Resolver,
+} from '@switchmaster/core';
 import { createAdapterStream, type AdapterStreamOptions } from '@switchmaster/core/internal';
-import { plainResolverError } from '../unapplied-options.ts';
+import { plainResolverFix } from '../wanted.ts';
 
 /**
  * - `lost`: the connection broke, or could not be made.
@@ -44,7 +49,7 @@ export class Attempt {
     // Only a custom resolver gets here without TLS. Any other is checked when the client is created.
     if (requiresTls && !stream.encrypted) {
       stream.destroy();
-      throw plainResolverError();
+      throw new SwitchmasterError('INVALID_OPTION', `\`tls\` cannot be applied. ${plainResolverFix}`);
     }
     this.#isConnected = true;
     // If traffic is held during the handshake, close the stream and reconnect. Otherwise the handshake would hit

@@ -1,7 +1,7 @@
 import { formatAddress, type ResolverOptions } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
 import {
-  checkMisplacedOptions,
+  checkResolverOptions,
   debug,
   defaultCommandTimeoutMs,
   hookOptionNames,
@@ -14,12 +14,7 @@ import { hookConstructor } from '../constructor-hook.ts';
 import type { Client, RedisClass } from '../internals.ts';
 import { roleOf } from '../options.ts';
 import { libraryNames, optionNames, resolverOptions, sentinelAddresses } from '../sentinel-options.ts';
-import {
-  checkAdapterOptions,
-  checkNoAdapterOptions,
-  checkSentinelModeTls,
-  checkUrl,
-} from '../unapplied-options.ts';
+import { checkHookedClient, checkUnhookedClient } from '../wanted.ts';
 import { sourceFor } from './leases.ts';
 import { SentinelConnector, type SentinelClientOptions } from './sentinel-connector.ts';
 
@@ -59,8 +54,8 @@ export function patchClass(Class: RedisClass, library: string, log: Log): boolea
 }
 
 const placement = {
-  // `checkUrl()` checks `url`, without a warning.
-  applied: [...libraryNames, ...hookOptionNames, 'url'],
+  // `checkHookedClient()` checks `url`, without a warning.
+  own: [...libraryNames, ...hookOptionNames, 'url'],
   fix: (): string =>
     'The preload hook does not take it. Use createRedis(), and pass it in the first argument.',
 };
@@ -76,19 +71,13 @@ function replaceConnector(
   if (options.Connector === SentinelConnector) delete options.Connector;
   if (options.Connector) return debug?.(`hook: leave a client of ${library} alone: it has a \`Connector\``);
   if (!options.sentinels) {
-    checkNoAdapterOptions(options);
+    checkUnhookedClient(options);
     return debug?.(`hook: leave a client of ${library} alone: it has no \`sentinels\``);
   }
-  checkAdapterOptions(options);
-  checkSentinelModeTls(options, args);
-  checkUrl(options);
+  checkHookedClient(options, args);
   const translation = translate(options);
   if ('error' in translation && needsHook(options)) throw translation.error;
-  checkMisplacedOptions(
-    options,
-    'error' in translation ? { sentinels: [] } : translation.resolver,
-    placement,
-  );
+  checkResolverOptions(options, 'error' in translation ? { sentinels: [] } : translation.resolver, placement);
   if ('error' in translation) {
     const { message } = translation.error;
     debug?.(`hook: leave a client of ${library} alone: ${message}`);

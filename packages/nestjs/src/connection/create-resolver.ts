@@ -1,7 +1,7 @@
 import { createResolver, SwitchmasterError, type Resolver } from '@switchmaster/core';
 import { clientCredentials } from '@switchmaster/core/adapter';
 import { resolverNamesIn, withClientDefaults } from '@switchmaster/core/internal';
-import type { MisplacedNames } from '../client-driver.ts';
+import type { UnappliedNames } from '../client-driver.ts';
 import { resolverOptionsPlace, type ParsedOptions } from '../options.ts';
 
 /**
@@ -12,7 +12,7 @@ export function createConnectionResolver(
   { resolver: options, client: driver }: ParsedOptions,
   getClient: () => object | undefined,
 ): Resolver {
-  if (driver !== false) rejectMisplacedAddress(options, driver as MisplacedNames);
+  if (driver !== false) refuseAddressInClient(options, driver as UnappliedNames);
   if (driver === false || driver.nodeOptions === undefined) return createResolver(options);
   const { username, password, credentials, tls } = driver.nodeOptions;
   // If both the URL and the client's options contain credentials, the resolver uses those from the URL,
@@ -27,7 +27,7 @@ export function createConnectionResolver(
 }
 
 /** `createResolver()` would only report that a required option is undefined. */
-function rejectMisplacedAddress(options: object, { resolverNames: inClient = [] }: MisplacedNames): void {
+function refuseAddressInClient(options: object, { resolverNames: inClient = [] }: UnappliedNames): void {
   const own = resolverNamesIn(options);
   const lacksAddress = !own.some(isAddress) && inClient.some(isAddress);
   const lacksName =

@@ -2,10 +2,10 @@ import { formatAddress } from '@switchmaster/core';
 import { debug, needsHook, parseLocation, renameOptionsInError } from '@switchmaster/core/internal';
 import type { SentinelClass } from '../internals.ts';
 import type { Library } from '../library.ts';
-import { checkIgnoredOptions } from '../sentinel/misplaced-options.ts';
+import { checkSentinelOptions } from '../sentinel/wanted.ts';
 import { optionNames, type SentinelOptions } from '../sentinel/options.ts';
 import { patchSentinel, type Sentinel } from '../sentinel/patch.ts';
-import { checkKeyPrefix } from '../unapplied-options.ts';
+import { checkKeyPrefix } from '../wanted.ts';
 
 /** Shared by all copies of this package, so that a class is patched only once. */
 const patched: unique symbol = Symbol.for('switchmaster.patched');
@@ -21,7 +21,7 @@ export function patchClass(
   debug?.(`hook: leave all clients of ${name} alone, except those of createSentinel()`);
   const { factory } = Class;
   const patch = (sentinel: Sentinel, options: SentinelOptions): Sentinel => {
-    checkIgnoredOptions(options, true);
+    checkSentinelOptions(options, true);
     checkKeyPrefix(sentinel, options);
     try {
       patchSentinel(sentinel, library(), options);

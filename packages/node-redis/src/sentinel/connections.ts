@@ -4,7 +4,7 @@ import { sameAddress } from '@switchmaster/core/internal';
 import { createClientIn } from '../create-client.ts';
 import { clientClosedError, type Client, type Library } from '../library.ts';
 import { LeasePool } from './lease-pool.ts';
-import { checkSentinelOptions } from './misplaced-options.ts';
+import { checkResolverNames } from './wanted.ts';
 import { NodeConnection } from './node-connection.ts';
 import { discoveryIntervalMs, type SentinelConfig } from './options.ts';
 import { ReplicaPool } from './replica-pool.ts';
@@ -43,12 +43,12 @@ export class Connections {
     this.#options = options;
     const clientOptions: object = { ...config.client, ...(clientSideCache && { clientSideCache }) };
     // An ordinary client applies `prefer`.
-    const checkMisplaced = (given: object): void =>
-      checkSentinelOptions({ nodeClientOptions: { ...given, prefer: undefined } as object }, config.resolver);
+    const checkOptions = (given: object): void =>
+      checkResolverNames({ nodeClientOptions: { ...given, prefer: undefined } as object }, config.resolver);
     this.master = this.#add(
       'MASTER',
       createClientIn(
-        { library, lease: resolverLease, identity: config.identity, checkMisplaced },
+        { library, lease: resolverLease, identity: config.identity, checkOptions },
         clientOptions,
       ),
     );

@@ -4,7 +4,7 @@ import { isExecuteReplaced, newSentinelLike } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { assertSentinelInternals } from '../private-members.ts';
 import { clientMethods } from './client-methods.ts';
-import { checkIgnoredOptions } from './misplaced-options.ts';
+import { checkSentinelOptions } from './wanted.ts';
 import { liftClientOptions, optionNames, type SentinelOptions } from './options.ts';
 import { patchSentinel, type Sentinel } from './patch.ts';
 
@@ -47,7 +47,7 @@ export type SentinelClient<Client> = {
 
 export function createFailoverSentinel(library: Library, given: SentinelOptions): Sentinel {
   const options = liftClientOptions(given);
-  checkIgnoredOptions(options, false);
+  checkSentinelOptions(options, false);
   const created = library.createSentinel(options as never) as Sentinel;
   assertSentinelInternals(library, created);
   // If the preload hook has already patched the object, it lacks the client methods, so start from an

@@ -9,9 +9,9 @@ import {
 import { invoke, isUnsubscribe, isVersion6, subscriptionMethods, type Library } from '../library.ts';
 import { defaultWaitMs, hasTimeout } from '../options.ts';
 import { assertSentinelInternals } from '../private-members.ts';
-import { checkKeyPrefix } from '../unapplied-options.ts';
+import { checkKeyPrefix } from '../wanted.ts';
 import { Backend, type BackendOwner, type LeaseHandle } from './backend.ts';
-import { checkIgnoredOptions } from './misplaced-options.ts';
+import { checkSentinelOptions } from './wanted.ts';
 import type { SentinelOptions } from './options.ts';
 import { transferMethods } from './subscription-transfer.ts';
 
@@ -57,7 +57,7 @@ export function patchSentinel(
     scanIterator,
     duplicate(this: Sentinel, overrides?: object) {
       const merged = { ...options, commandOptions: this.commandOptions, ...overrides };
-      checkIgnoredOptions(merged, extension === undefined);
+      checkSentinelOptions(merged, extension === undefined);
       return patchSentinel(newSentinelLike(self, merged), library, merged, extension);
     },
     getMasterNode: () => backend.masterNode,

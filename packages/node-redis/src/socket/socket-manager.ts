@@ -22,7 +22,7 @@ export interface Context {
   readonly lease: ResolverLease;
   readonly identity: ClientIdentity;
   /** Warns of the resolver options among the options of a duplicate or a pool. */
-  readonly checkMisplaced: (options: object) => void;
+  readonly checkOptions: (options: object) => void;
 }
 
 /**

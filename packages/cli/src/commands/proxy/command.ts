@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createResolver, isSwitchmasterError, type Resolver, type ResolverOptions } from '@switchmaster/core';
-import { createServers } from '@switchmaster/core/internal/cli';
+import { createServers, envVarNamesFor, foreignVariablesIn } from '@switchmaster/core/internal/cli';
 import { createProxy, type Proxy, type ProxyOptions } from '@switchmaster/proxy';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { addConnectionOptions, readConnectionOptions } from '../../options/connection.ts';
@@ -103,8 +103,8 @@ export function registerProxy(program: Command, context: Context): void {
 
 /** The clients of a proxy start in database 0, and would overwrite the keys there. */
 function refuseDatabase(env: Environment): void {
-  const names = /^(SWITCHMASTER_DATABASE|REDIS_(DATABASE|SENTINEL_DB|DB(_INDEX|_NUMBER)?))$/;
-  const name = Object.keys(env).find((one) => names.test(one) && Number(env[one]) > 0);
+  const foreign = foreignVariablesIn(env).flatMap((one) => (one.topic === 'db' ? one.name : []));
+  const name = [...envVarNamesFor('database'), ...foreign].find((one) => Number(env[one]) > 0);
   if (name !== undefined)
     throw new UsageError(
       `the proxy cannot apply ${name}. Unset it for the proxy, and select the database in each client`,

@@ -18,17 +18,10 @@ test('the advice names only options that the client has', async () => {
   const advised = message.match(/(?<=\(\{ … \}, \{ )\w+(, \w+)*/g)?.flatMap((names) => names.split(', '));
   // prettier-ignore
   const expected: (keyof GlideOptions)[] = [
-    'databaseId', 'clientName', 'lazyConnect', 'requestTimeout', 'protocol', 'readFrom', 'masterTimeoutMs',
+    'databaseId', 'clientName', 'lazyConnect', 'requestTimeout', 'readFrom',
     'durable', 'readReplicas', 'repeat',
   ];
   expect(new Set(advised)).toEqual(new Set(expected));
-});
-
-test.each([
-  ['RESP', '`protocol`, which takes a `ProtocolVersion`'],
-  ['commandTimeout', '`requestTimeout`, but `masterTimeoutMs`'],
-])('the advice for `%s` says how the equivalent differs', (name, advice) => {
-  expect(() => createGlideClient({ ...deployment, [name]: 2 })).toThrow(advice);
 });
 
 test('`node.tls` in the second argument is refused', () => {

@@ -72,7 +72,7 @@ test('the advice names only options that the client has', async () => {
   const advised = message.match(/(?<=\(\{ … \}, \{ )\w+(, \w+)*/g)?.flatMap((names) => names.split(', '));
   // prettier-ignore
   const expected: (keyof FollowingOptions<RedisClientOptions>)[] = [
-    'database', 'keyPrefix', 'role', 'name', 'socket', 'commandOptions', 'RESP', 'disableOfflineQueue',
+    'database', 'keyPrefix', 'role', 'socket', 'commandOptions', 'RESP', 'disableOfflineQueue',
     'pingInterval', 'modules', 'scripts', 'durable', 'readReplicas', 'repeat',
   ];
   expect(new Set(advised)).toEqual(new Set(expected));
@@ -80,13 +80,9 @@ test('the advice names only options that the client has', async () => {
 
 test.each([
   ['db', 'createClientPool({ … }, { database })'],
-  ['commandTimeout', '{ commandOptions: { timeout } }'],
-  ['commandTimeout', 'does not limit a command that has been sent'],
+  ['keyPrefix', 'createClientPool({ … }, { keyPrefix })'],
+  ['commandTimeout', 'for an alternative'],
   ['preferredSlaves', 'for an alternative'],
-  ['connectTimeout', '{ socket: { connectTimeout } }'],
-  ['retryStrategy', '{ socket: { reconnectStrategy } }'],
-  ['keyPrefix', '{ keyPrefix }) (requires node-redis 6.1 or later)'],
-  ['enableOfflineQueue', '`disableOfflineQueue`, with the opposite value'],
   ['lazyConnect', 'the node-redis adapter uses no such option'],
 ])('the advice of createClientPool() for `%s`', (name, advice) => {
   expect(() => createClientPool({ ...deployment, [name]: 1 })).toThrow(advice);

@@ -1,5 +1,5 @@
-import { serverOptionNames } from './server.ts';
-import type { ServerKind } from '../address.ts';
+import { serverOptionNames } from '../server.ts';
+import type { ServerKind } from '../../address.ts';
 
 /** What to use instead of options from other Redis libraries. */
 const hints: Readonly<Record<string, string>> = {
@@ -22,17 +22,6 @@ const hints: Readonly<Record<string, string>> = {
   host: "use `sentinels`, or `nodes: ['host:port']` without Sentinel",
   port: "use `sentinels`, or `nodes: ['host:port']` without Sentinel",
 };
-
-/** Client options that users pass here by mistake, because ioredis and node-redis take everything in one object. */
-// prettier-ignore
-export const clientOptionNames: ReadonlySet<string> = new Set([
-  'db', 'database', 'keyPrefix', 'role', 'preferredSlaves', 'connectionName', 'readOnly', 'lazyConnect',
-  'retryStrategy', 'reconnectOnError', 'maxRetriesPerRequest', 'connectTimeout', 'commandTimeout',
-  'enableReadyCheck', 'enableOfflineQueue', 'enableAutoPipelining', 'autoResendUnfulfilledCommands',
-  'socket', 'commandOptions', 'RESP', 'disableOfflineQueue', 'pingInterval',
-  'keepAlive', 'noDelay', 'autoResubscribe', 'showFriendlyErrorStack', 'modules', 'scripts',
-  'databaseId', 'clientName', 'requestTimeout', 'readFrom', 'durable', 'readReplicas', 'repeat',
-]);
 
 /** The hint for an option that the resolver has under another name. */
 export function replacementFor(key: string): string | undefined {

@@ -54,8 +54,8 @@ test("a pool's options cannot turn on TLS, and may have values that ask for noth
 
 describe.each(Object.entries({ hooked, imported }))('createSentinel(), %s', (_, create) => {
   test.each([
-    [{ socket: { tls: true } }, '`socket.tls` at the top level'],
-    [{ username: 'app', password: 'secret' }, '`username`, `password` at the top level'],
+    [{ socket: { tls: true } }, /^`socket.tls` cannot be applied.* at the top level/],
+    [{ username: 'app', password: 'secret' }, /^`username`, `password` cannot be applied.* at the top level/],
   ])('refuses %j, unless `nodeClientOptions` has it too', (options, message) => {
     expect(() => create(options)).toThrow(message);
     expect(() => create({ ...options, nodeClientOptions: options })).not.toThrow();
@@ -73,8 +73,9 @@ describe.each(Object.entries({ hooked, imported }))('createSentinel(), %s', (_, 
 
   test('accepts values that ask for nothing', () => {
     expect(() => create({ socket: { tls: false }, username: 'default', password: '' })).not.toThrow();
-    for (const socket of [{ tls: false, ca: 'a' }, { tls: undefined, ca: 'a' }, { ca: undefined }])
+    for (const socket of [{ tls: false, ca: 'a' }, { tls: undefined, ca: 'a' }, { ca: undefined }, false])
       expect(() => create({ nodeClientOptions: { socket } })).not.toThrow();
+    expect(() => create({ sentinelClientOptions: '' })).not.toThrow();
   });
 });
 
@@ -98,7 +99,7 @@ test.each([
   ['redis://app:secret@r1', { username: 'app', password: 'secret' }],
   ['redis://r1/2', { database: 2 }],
 ])('the hook accepts the unused `url` %s only beside %j', (unused, nodeClientOptions) => {
-  expect(() => hooked({ url: unused })).toThrow('`url` cannot be applied');
+  expect(() => hooked({ url: unused })).toThrow(/^`url` cannot be applied.*remove the URL/);
   expect(() => hooked({ url: unused, nodeClientOptions })).not.toThrow();
   expect(() => hooked({ url: 'redis://r1/0', nodeClientOptions })).not.toThrow();
 });
@@ -108,6 +109,7 @@ test("a certificate in a client's `socket` is refused, unless the resolver has i
   const options: object = { socket: { ca } };
   const advice = '`node: { tls: { ca } }`';
   expect(() => createClient(url, options)).toThrow(advice);
+  expect(createClient(url, { socket: false } as object).isOpen).toBe(false);
   expect(() => createClientPool({ url, node: { tls: true } }, options)).toThrow(advice);
   expect(() => createClient(url).duplicate(options)).toThrow(advice);
   expect(createClient({ url, node: { tls: { ca } } }, options).duplicate().isOpen).toBe(false);

@@ -1,15 +1,15 @@
 import { fileURLToPath } from 'node:url';
 import { warningsOf } from '@switchmaster/test-support/warnings';
-import { expect, it } from 'vitest';
-import { parseResolverOptions } from './deployment.ts';
-import { optionsFromEnv } from './environment.ts';
+import { describe, expect, it } from 'vitest';
+import { parseResolverOptions, type ParsedResolverOptions } from '../deployment.ts';
+import { optionsFromEnv } from '../environment.ts';
 
-/** Reads `HOST=r1 DB=2` as `REDIS_HOST` and `REDIS_DB`. Names of other families are written in full. */
+/** Reads `HOST=r1 DB=2` as `REDIS_HOST` and `REDIS_DB`. Other names are written in full. */
 function envOf(line: string): Record<string, string> {
   const pairs = line.split(' ').map((pair) => pair.split(/=(.*)/));
   return Object.fromEntries(
     pairs.map(([name = '', value = '']) => [
-      /^(SWITCHMASTER|NODE)_/.test(name) ? name : `REDIS_${name}`,
+      /^(SWITCHMASTER|NODE)_|REDIS/.test(name) ? name : `REDIS_${name}`,
       value === 'FILE' ? fileURLToPath(import.meta.url) : value,
     ]),
   );
@@ -54,11 +54,81 @@ it.each([
   ['URL=redis://:secret@r1 SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
   ['URL=redis://app:secret@r1 SENTINELS=s1 PASSWORD=secret', 'REDIS_SENTINELS takes precedence'],
   ['URL=redis://r1/3 SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
+  ['URL=redis://r1/3?connectTimeout=5000 SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
+  ['URL=redis://r1:6379?timeout=1&db=3 SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
+  ['URL=redis://r1:6380?ssl=true SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
+  ['SENTINEL_URL=rediss://s1 SENTINELS=s1 SWITCHMASTER_NODE_TLS=1', 'Set REDIS_SENTINEL_TLS'],
+  ['SENTINEL_URL=redis+sentinel://s1/m/2 SENTINELS=s1', 'REDIS_DB'],
+  ['SENTINEL_TLS_CA_FILE=ca.pem SENTINELS=s1', 'Set REDIS_SENTINEL_TLS=1'],
+  ['SENTINEL_USER=app SENTINELS=s1', 'Set REDIS_SENTINEL_USERNAME'],
 ])('the first variable of %s is refused', (line, advice) => {
   const env = envOf(line);
   const read = (): unknown => optionsFromEnv(env);
   expect(read).toThrow(new RegExp(`^${Object.keys(env)[0]} cannot be applied\\. .*${advice}`));
   expect(read).not.toThrow('secret');
+});
+
+describe('the words of a name', () => {
+  const read = (name: string, value: string): unknown => optionsFromEnv({ REDIS_HOST: 'r1', [name]: value });
+
+  it.each([
+    [
+      'true',
+      'ENABLE_REDIS_TLS USE_REDIS_SSL USEREDISTLS REDISTLS REDIS_USETLS TLS_REDIS REDIS__SSL__ENABLED',
+    ],
+    ['5', 'REDIS_DATABASE_INDEX REDIS_DB_NUM REDIS_INDEX_DB REDISDB REDIS_DBINDEX'],
+    ['"5"', 'REDIS_DATABASE'],
+    ['ca.pem', 'REDIS_CACERT REDIS_CA REDIS_CA_FILE REDIS_SSL_CERTFILE REDIS_SSL_KEYFILE REDIS_CERTIFICATE'],
+    ['rediss://r1', 'REDIS_TLS_URL REDIS_URI REDISURL REDIS_DB_URL SECURE_REDIS_URL'],
+    ['redis://r1/3', 'REDIS_URI'],
+    ['redis://:secret@r1', 'REDIS_URI'],
+    ['app', 'REDISUSER REDIS_USER_NAME'],
+  ])('%s is refused in %s', (value, names) => {
+    for (const name of names.split(' ')) {
+      expect(() => read(name, value)).toThrow(`${name} cannot be applied`);
+      for (const nothing of ['', ' ', '""']) expect(() => read(name, nothing)).not.toThrow();
+    }
+  });
+
+  it.each([
+    ['another connection', '2', 'REDIS_QUEUE_DB CACHE_REDIS_DB REDIS_USER_DB REDIS_DB_2 DB_INDEX'],
+    ['another connection', 'rediss://:a@r2/1', 'REDIS_CACHE_URL BULL_REDIS_URL REDIS_USER_URL DATABASE_URL'],
+    [
+      'another purpose',
+      '1234',
+      'REDIS_DB_PASSWORD REDIS_KEY REDIS_DATABASES USE_REDIS REDIS_INDEX REDIS_DB_FILE',
+    ],
+    ['another purpose', 'a/b', 'REDIS_PASSWORD_PATH REDIS_SECURE_KEY REDIS_KEY_FILE REDIS_SSL_CERT_REQS'],
+    ['Kubernetes', 'tcp://10.0.0.1:6379', 'REDIS_TLS_PORT REDIS_DB_PORT REDIS_DB_PORT_6379_TCP'],
+    ['Kubernetes', '6380', 'REDIS_SERVICE_PORT_TLS REDIS_TLS_SERVICE_PORT REDIS_DB_SERVICE_PORT'],
+    ['Bitnami', 'yes', 'REDIS_TLS_AUTH_CLIENTS REDIS_AOF_ENABLED REDIS_TLS_KEY_FILE_PASS REDIS_TLS_CA_DIR'],
+    ['Bitnami', '6379', 'REDIS_TLS_PORT_NUMBER REDIS_PORT_NUMBER REDIS_MASTER_PASSWORD_FILE'],
+    ['nothing', 'false', 'ENABLE_REDIS_TLS REDISTLS REDIS_CACERT REDIS_DATABASE_INDEX REDIS_URI'],
+    ['nothing', 'redis://localhost:6379/0', 'REDIS_URI REDIS_TLS_URL'],
+  ])('a variable for %s is left alone: %s in %s', (_, value, names) => {
+    for (const name of names.split(' ')) expect(warningsOf(() => read(name, value))).toEqual([]);
+  });
+});
+
+describe('TLS from a variable', () => {
+  const parse = (line: string, overrides: object): ParsedResolverOptions =>
+    parseResolverOptions({ ...optionsFromEnv(envOf(`MASTER_NAME=m SENTINELS=s1 ${line}`)), ...overrides });
+
+  it('survives a spread that replaces `node` and `sentinel`', () => {
+    const overrides = { node: { password: 'a' }, sentinel: { password: 'b' } };
+    expect(parse('TLS=1', overrides)).toMatchObject({ node: { tls: {} }, source: { server: { tls: {} } } });
+    expect(parse('SWITCHMASTER_NODE_SERVERNAME=r', overrides)).toMatchObject({
+      node: { tls: { servername: 'r' }, credentials: { password: 'a' } },
+      source: { server: { tls: undefined } },
+    });
+  });
+
+  it.each([
+    [false, undefined],
+    [{ servername: 'own' }, { servername: 'own' }],
+  ])('is replaced by `tls: %j`', (tls, expected) => {
+    expect(parse('TLS=1', { node: { tls } }).node.tls).toEqual(expected);
+  });
 });
 
 it('one error names all refused variables', () => {
@@ -74,7 +144,7 @@ it.each([
   ['SWITCHMASTER_URL=redis://r1 URL=redis+sentinel://s1/m', 'SWITCHMASTER_URL'],
   ['URL=sentinel://s1/m MASTER_NAME=other SENTINEL_PORT=1', 'REDIS_MASTER_NAME; REDIS_SENTINEL_PORT'],
   ['HOST=r1 SENTINEL_NAME=m SENTINEL_PORT=26379', 'REDIS_SENTINEL_NAME, REDIS_SENTINEL_PORT'],
-  ['HOST=r1 SENTINEL_TLS=1 SENTINEL_PASSWORD=a', 'REDIS_SENTINEL_TLS; REDIS_SENTINEL_PASSWORD'],
+  ['HOST=r1 SENTINEL_TLS=1 SENTINEL_PASSWORD=a', 'REDIS_SENTINEL_TLS, REDIS_SENTINEL_PASSWORD'],
   ['SENTINELS=redis://r1:6379 MASTER_NAME=m', 'REDIS_MASTER_NAME'],
   ['HOST=r1 TLS=0 SWITCHMASTER_NODE_SERVERNAME=a', 'SWITCHMASTER_NODE_SERVERNAME'],
   ['SENTINELS=s1 SENTINEL_ENABLED=false USE_SENTINEL=0', 'REDIS_SENTINEL_ENABLED, REDIS_USE_SENTINEL'],
@@ -110,6 +180,9 @@ it.each([
   'SENTINELS=s1,s2:26380 SENTINEL_1_HOST=s1 SENTINEL_1_PORT=26379 SENTINEL_2=redis://s2:26380/0',
   'HOST=r1 SENTINEL_SSL=true SENTINEL_DB=3 SENTINEL_PASSWORD_FILE=a',
   'HOST=r1 MODE=single SENTINEL_URL=s1',
+  'URL=rediss://:a@r1/2 URI=rediss://:a@r1/2 TLS_URL=rediss://:a@r1:6380 CERT=ca.pem',
+  'SENTINELS=s1 SENTINEL_TLS_ENABLED=no SENTINEL_TLS_CERT_FILE=a SENTINEL_URL=redis://:a@s1',
+  'SENTINELS=s1 TLS=1 SENTINEL_TLS_ENABLED=yes SENTINEL_TLS_CERT_FILE=a SENTINEL_TLS_KEY_FILE=b',
   'HOST=r1 USE_SENTINELS=no SENTINEL_URL=s1 SENTINEL_1_HOST=s1',
   'HOST=r1 SENTINEL_1_PORT=tcp://10.0.0.1:26379 SENTINEL_1_SERVICE_HOST=10.0.0.1',
   'HOST=r1 SENTINEL_SERVICE_HOST=s1 SENTINEL_SERVICE_PORT=26379 SENTINEL_PORT_26379_TCP_ADDR=s1',

@@ -26,20 +26,27 @@ describe.each(Object.entries({ hooked, beside, duplicate, inArgument }))('%s', (
     [{ node: { tls: true } }, '`node` cannot be applied'],
     [{ guard: true }, '`guard` cannot be applied'],
     [{ tls: {} }, '`tls`'],
+    [{ enableTLSForSentinelMode: true }, '`enableTLSForSentinelMode` cannot be applied'],
+    [{ enableTLSForSentinelMode: 'true' }, '`enableTLSForSentinelMode` cannot be applied'],
   ])('%j is refused', (options, message) => {
     expect(() => create(options)).toThrow(message);
   });
 
-  test('values that ask for nothing are accepted', () => {
-    expect(() =>
-      create({ durable: false, readReplicas: false, tls: null, node: { tls: false } }),
-    ).not.toThrow();
+  test.each([
+    { durable: false, readReplicas: false, tls: null, node: { tls: false } },
+    { enableTLSForSentinelMode: false },
+    { enableTLSForSentinelMode: 'false' },
+    { enableTLSForSentinelMode: true, tls: false },
+    { enableTLSForSentinelMode: true, tls: null },
+  ])('%j asks for nothing', (options) => {
+    expect(() => create(options)).not.toThrow();
   });
 });
 
 test.each([
   [{ sentinelTLS: {} }, { sentinel: { tls: true } }, '`sentinel.tls`'],
   [{ sentinelPassword: 'a' }, { sentinel: { password: 'a' } }, '`sentinel.password`'],
+  [{ enableTLSForSentinelMode: true }, { node: { tls: true } }, '`node.tls`'],
   [{ tls: {}, sentinels: deployment.sentinels }, { node: { tls: true } }, '`node.tls`'],
 ])('%j beside sentinelConnection() needs a resolver with %j', (options, own, message) => {
   expect(() => beside(options)).toThrow(message);
@@ -69,6 +76,13 @@ test('a duplicate may repeat the `readReplicas` of its parent', () => {
 });
 
 describe('the preload hook', () => {
+  test.each([{ tls: {} }, { enableTLSForSentinelMode: true }])(
+    'names a way out of %j without a change of code',
+    (options) => {
+      expect(() => hooked(options)).toThrow('remove the TLS setting from the configuration');
+    },
+  );
+
   test.each([true, false])(
     'accepts `tls` with `enableTLSForSentinelMode: %s`',
     (enableTLSForSentinelMode) => {
@@ -82,8 +96,9 @@ describe('the preload hook', () => {
     ['rediss://r1', { tls: {}, enableTLSForSentinelMode: true }],
     ['redis://app:secret@r1', { username: 'app', password: 'secret' }],
     ['redis://r1/2', { db: 2 }],
+    ['redis://r1/2?connectTimeout=5000', { db: 2 }],
   ])('accepts the unused `url` %s only beside %j', (url, options) => {
-    expect(() => hooked({ url })).toThrow('`url` cannot be applied');
+    expect(() => hooked({ url })).toThrow(/^`url` cannot be applied.*remove the URL/);
     expect(hooked({ url, ...options }).options.Connector).toBe(SentinelConnector);
     expect(hooked({ url: 'redis://r1/0', ...options }).options.Connector).toBe(SentinelConnector);
   });

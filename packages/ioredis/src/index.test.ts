@@ -66,7 +66,7 @@ test('the advice names only options that the client has', async () => {
     'db', 'keyPrefix', 'role', 'preferredSlaves', 'connectionName', 'readOnly', 'lazyConnect',
     'retryStrategy', 'reconnectOnError', 'maxRetriesPerRequest', 'connectTimeout', 'commandTimeout',
     'enableReadyCheck', 'enableOfflineQueue', 'enableAutoPipelining', 'autoResendUnfulfilledCommands',
-    'keepAlive', 'autoResubscribe', 'showFriendlyErrorStack', 'scripts', 'protocol', 'durable',
+    'keepAlive', 'autoResubscribe', 'showFriendlyErrorStack', 'scripts', 'durable',
     'readReplicas',
   ];
   expect(new Set(advised)).toEqual(new Set(expected));
@@ -75,9 +75,7 @@ test('the advice names only options that the client has', async () => {
 test.each([
   ['database', '{ ...sentinelConnection({ … }), db }'],
   ['role', 'use sentinelConnection({ … }, { role })'],
-  ['readFrom', 'use createRedis({ … }, { readReplicas })'],
-  ['RESP', 'protocol } (requires ioredis 6 or later)'],
-  ['disableOfflineQueue', '`enableOfflineQueue`, with the opposite value'],
+  ['readReplicas', 'use createRedis({ … }, { readReplicas })'],
   ['commandOptions', 'for an alternative'],
   ['socket', 'for an alternative'],
   ['pingInterval', 'the ioredis adapter uses no such option'],

@@ -1,16 +1,15 @@
 import { closedAddress } from '@switchmaster/test-support/closed-port';
 import { warningsOf } from '@switchmaster/test-support/warnings';
 import { expect, test } from 'vitest';
-import { createSentinelSet } from '../index.ts';
-import { resolverNames } from '../options/names.ts';
-import type { Deployment } from '../options/types.ts';
-import { createResolver } from '../resolver/resolver.ts';
-import { checkMisplacedOptions } from './misplaced-options.ts';
+import { createResolver, createSentinelSet } from '../../index.ts';
+import { resolverNames } from '../names.ts';
+import type { Deployment } from '../types.ts';
+import { checkResolverOptions } from './resolver-options.ts';
 
 const url = 'redis+sentinel://s1/mymaster';
 
-function check(...args: Parameters<typeof checkMisplacedOptions>): string[] {
-  return warningsOf(() => checkMisplacedOptions(...args));
+function check(...args: Parameters<typeof checkResolverOptions>): string[] {
+  return warningsOf(() => checkResolverOptions(...args));
 }
 
 test.each(resolverNames.filter((name) => name !== 'commandTimeoutMs'))(
@@ -18,7 +17,7 @@ test.each(resolverNames.filter((name) => name !== 'commandTimeoutMs'))(
   (name) => {
     const placement = { fix: (): string => 'Move it.' };
     expect(check({ [name]: 'secret', db: 1 }, url, placement)).toEqual([
-      `\`${name}\` is ignored among the client's options, because it is an option of the resolver. Move it.`,
+      `\`${name}\` is ignored. It is an option of the resolver, not of the client. Move it.`,
     ]);
     expect(check({ [name]: 'other' }, url, placement)).toEqual([]);
   },
@@ -45,6 +44,7 @@ test.each([
   ['node', { username: 'app', password: 'a' }, { password: 'a' }],
   ['node', { tls: true }, {}],
   ['node', { tls: { servername: 'a' } }, { tls: true }],
+  ['node', { tls: { servername: 'a' } }, { tls: { servername: 'a', rejectUnauthorized: false } }],
   ['node', { credentials: (): object => ({}) }, {}],
   ['sentinel', { tls: {} }, {}],
   ['sentinel', { password: 'b' }, {}],

@@ -24,7 +24,7 @@ test.each([
   ['role', 'remove it'],
   ['preferredSlaves', 'remove it'],
   ['readReplicas', 'remove it'],
-  ['readFrom', 'remove it'],
+  ['readFrom', 'no such option'],
   ['durable', 'remove it'],
   ['keyPrefix', 'remove it'],
   ['lazyConnect', 'remove it'],
