@@ -6,6 +6,7 @@ import {
   config,
   healthySnapshot,
   info,
+  infoRow,
   masterRow,
   nodes,
   replicaRow,
@@ -160,7 +161,11 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['warning single-host'],
   ],
   ['CKQUORUM fails', sentinels({ 3: { quorumError: 'NOQUORUM 1 usable Sentinels.' } }), ['problem ckquorum']],
-  ['TILT', sentinels({ 3: { info: row({ sentinel_tilt: 1, redis_version: '7.0.15' }) } }), ['problem tilt']],
+  [
+    'TILT',
+    sentinels({ 3: { info: infoRow({ sentinel_tilt: 1, redis_version: '7.0.15' }) } }),
+    ['problem tilt'],
+  ],
   [
     'down-after-milliseconds is below 1000',
     settings({ 'down-after-milliseconds': 999 }),
@@ -170,7 +175,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     'the master has a second name',
     sentinels({
       2: {
-        info: row({
+        info: infoRow({
           redis_version: '7.0.15',
           sentinel_tilt: 0,
           master0: 'name=old,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3',
@@ -192,7 +197,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
   [
     'INFO is denied, and a sentinel reports a broken link',
     {
-      ...nodes({ '10.0.0.1': { replicas: [] }, '10.0.0.2': { info: row({}), deniedCommands: ['INFO'] } }),
+      ...nodes({ '10.0.0.1': { replicas: [] }, '10.0.0.2': { info: infoRow({}), deniedCommands: ['INFO'] } }),
       ...sentinels({ 1: { replicas: [replicaRow('10.0.0.2', { 'master-link-status': 'err' })] } }),
     },
     ['warning replica-link', 'note own-rights'],
@@ -295,7 +300,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     'the master is down',
     {
       ...nodes({
-        '10.0.0.1': { failure: unreachable, replicas: [], info: row({}), config: row({}) },
+        '10.0.0.1': { failure: unreachable, replicas: [], info: infoRow({}), config: row({}) },
         '10.0.0.2': { info: info('10.0.0.2', { master_link_status: 'down' }) },
         '10.0.0.3': { info: info('10.0.0.3', { master_link_status: 'down' }) },
       }),
@@ -311,8 +316,8 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
   [
     'all replicas have lost their master',
     nodes({
-      '10.0.0.2': { info: row({ master_link_status: 'down' }) },
-      '10.0.0.3': { info: row({ master_link_status: 'down' }) },
+      '10.0.0.2': { info: infoRow({ master_link_status: 'down' }) },
+      '10.0.0.3': { info: infoRow({ master_link_status: 'down' }) },
     }),
     ['problem replica-link'],
   ],
@@ -654,7 +659,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
   ],
   [
     'a sentinel is older',
-    sentinels({ 2: { info: row({ redis_version: '6.2.14' }) } }),
+    sentinels({ 2: { info: infoRow({ redis_version: '6.2.14' }) } }),
     ['note mixed-versions'],
   ],
 ];

@@ -1,10 +1,19 @@
 import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/snapshot/snapshot.ts';
-import type { Row } from '../src/servers/replies.ts';
+import { parseInfo, type Row } from '../src/servers/replies.ts';
 
 const hosts = { master: '10.0.0.1', replicas: ['10.0.0.2', '10.0.0.3'] };
 
 export function row(fields: Readonly<Record<string, string | number>>): Row {
   return new Map(Object.entries(fields).map(([field, value]) => [field, String(value)]));
+}
+
+/** A reply to `INFO`, as the parser returns it. */
+export function infoRow(fields: Readonly<Record<string, string | number>>): Row {
+  return parseInfo(
+    Object.entries(fields)
+      .map(([field, value]) => `${field}:${value}\r\n`)
+      .join(''),
+  );
 }
 
 /** A healthy node. */
@@ -21,7 +30,7 @@ export function aNode(host: string, more: Partial<NodeSnapshot> = {}): NodeSnaps
     replicas: isMaster
       ? hosts.replicas.map((ip) => row({ ip, port: 6379, state: 'online', offset: 5000, lag: 0 }))
       : [],
-    info: row({
+    info: infoRow({
       redis_version: '7.0.15',
       master_repl_offset: 5000,
       ...(isMaster ? {} : { master_link_status: 'up', slave_priority: 100 }),
@@ -58,7 +67,7 @@ export function aSentinel(number: number, more: Partial<SentinelSnapshot> = {}, 
     failure: undefined,
     deniedCommands: [],
     certificate: undefined,
-    info: row({ redis_version: '7.0.15', sentinel_tilt: 0 }),
+    info: infoRow({ redis_version: '7.0.15', sentinel_tilt: 0 }),
     id: `id-${number}`,
     announced: { host: `10.0.1.${number}`, port: 26_379 },
     announcedFailure: undefined,
@@ -122,7 +131,7 @@ export function settings(fields: Readonly<Record<string, string | number>>): Par
 
 /** The `INFO` of a healthy node, with some fields overridden. */
 export const info = (host: string, fields: Readonly<Record<string, string | number>>): Row =>
-  row({ ...Object.fromEntries(aNode(host).info), ...fields });
+  infoRow({ ...Object.fromEntries(aNode(host).info), ...fields });
 
 export const config = (fields: Readonly<Record<string, string | number>>): Row =>
   row({ ...Object.fromEntries(aNode('10.0.0.2').config), ...fields });

@@ -4,7 +4,7 @@ import type { NodeSnapshot, Snapshot } from '../src/snapshot/snapshot.ts';
 import { requiringEvidence } from '../src/diagnosis/unchecked.ts';
 import { decide } from '../src/commands/switchover/plan.ts';
 import { planJson } from '../src/commands/switchover/report.ts';
-import { config, healthySnapshot, info, nodes, row, settings } from './healthy-snapshot.ts';
+import { config, healthySnapshot, info, infoRow, nodes, row, settings } from './healthy-snapshot.ts';
 
 type Change = Partial<NodeSnapshot>;
 
@@ -72,7 +72,7 @@ test.each([
 });
 
 test('a row at offset 0 proves no link to replica-link', () => {
-  expect(findings(snapshotOf({ info: row({}) }, [link(host, 0)]))).toContain('is unknown');
+  expect(findings(snapshotOf({ info: infoRow({}) }, [link(host, 0)]))).toContain('is unknown');
   const unlisted = { ...snapshotOf({}, [link(host), link('10.0.0.4', 0)]), ...settings({ 'num-slaves': 3 }) };
   expect(findings(unlisted)).toContain('may be disconnected');
 });

@@ -1,5 +1,13 @@
 import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/snapshot/snapshot.ts';
-import { aNode, aSentinel, healthySnapshot, masterRow, replicaRow, row } from './healthy-snapshot.ts';
+import {
+  aNode,
+  aSentinel,
+  healthySnapshot,
+  infoRow,
+  masterRow,
+  replicaRow,
+  row,
+} from './healthy-snapshot.ts';
 
 /* Sentinel 1 has promoted 10.0.0.2 in place of 10.0.0.1, and 10.0.0.2 has died before 10.0.0.3 followed it. */
 
@@ -9,7 +17,13 @@ const at = (host: string) => ({ host, port: 6379 });
 const refused = { reason: 'unreachable', message: 'ECONNREFUSED' } as const;
 
 export const deadNode = (host: string): NodeSnapshot =>
-  aNode(host, { failure: refused, role: undefined, replicates: undefined, info: row({}), config: row({}) });
+  aNode(host, {
+    failure: refused,
+    role: undefined,
+    replicates: undefined,
+    info: infoRow({}),
+    config: row({}),
+  });
 
 /** Sentinel 1, which still monitors the old master. */
 export function aLeader(fields: Fields = {}, promotedFlags = 's_down,slave,promoted'): SentinelSnapshot {

@@ -6,6 +6,7 @@ import {
   aNode,
   aSentinel,
   healthySnapshot,
+  infoRow,
   masterRow,
   replicaRow,
   row,
@@ -23,7 +24,7 @@ function aReplica(
   more: Partial<NodeSnapshot> = {},
 ): NodeSnapshot {
   const defaults = { master_link_status: 'up', slave_priority: 100, slave_repl_offset: 5000 };
-  return aNode(host, { info: row({ ...defaults, ...info }), ...more });
+  return aNode(host, { info: infoRow({ ...defaults, ...info }), ...more });
 }
 
 const healthy: readonly NodeSnapshot[] = [aNode('10.0.0.1'), aReplica('10.0.0.2'), aReplica('10.0.0.3')];
@@ -120,7 +121,11 @@ describe('a plan', () => {
       ],
       [
         'does not choose a leader in TILT mode',
-        surveyWith(healthy, [aSentinel(1, { info: row({ sentinel_tilt: 1 }) }), aSentinel(2), aSentinel(3)]),
+        surveyWith(healthy, [
+          aSentinel(1, { info: infoRow({ sentinel_tilt: 1 }) }),
+          aSentinel(2),
+          aSentinel(3),
+        ]),
         options,
         { sentinels: ['10.0.1.2', '10.0.1.3', '10.0.1.1'].map((host) => ({ host, port: 26_379 })) },
       ],
@@ -128,8 +133,8 @@ describe('a plan', () => {
         'chooses a Valkey 9 leader for a coordinated failover',
         surveyWith(healthy, [
           aSentinel(1),
-          aSentinel(2, { info: row({ valkey_version: '8.1.1' }) }),
-          aSentinel(3, { info: row({ valkey_version: '9.1.2' }) }),
+          aSentinel(2, { info: infoRow({ valkey_version: '8.1.1' }) }),
+          aSentinel(3, { info: infoRow({ valkey_version: '9.1.2' }) }),
         ]),
         { ...options, coordinated: true },
         {
@@ -204,7 +209,7 @@ describe('a switchover is not safe', () => {
     [
       'from Valkey 9 to its only replica, Redis 7.0',
       surveyWith([
-        aNode('10.0.0.1', { info: row({ redis_version: '7.2.4', valkey_version: '9.1.2' }) }),
+        aNode('10.0.0.1', { info: infoRow({ redis_version: '7.2.4', valkey_version: '9.1.2' }) }),
         aReplica('10.0.0.2', { redis_version: '7.0.15' }),
       ]),
       options,
@@ -264,7 +269,7 @@ describe('a switchover is not safe', () => {
       surveyWith(healthy, [
         aSentinel(1),
         aSentinel(2, {
-          info: row({
+          info: infoRow({
             master0: 'name=mymaster,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3',
             master1: 'name=old name,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3',
             master2: 'name=another,status=ok,address=10.0.0.9:6379,slaves=2,sentinels=3',
@@ -295,7 +300,7 @@ describe('a switchover is not safe', () => {
     ],
     [
       'while all sentinels are in TILT mode',
-      surveyWith(healthy, all({ info: row({ sentinel_tilt: 1 }) })),
+      surveyWith(healthy, all({ info: infoRow({ sentinel_tilt: 1 }) })),
       options,
       [
         'no sentinel can lead a failover: all of them are in TILT mode. Run "switchmaster doctor" for details',
@@ -303,7 +308,7 @@ describe('a switchover is not safe', () => {
     ],
     [
       'with --coordinated and no Valkey 9 sentinel',
-      surveyWith(healthy, [aSentinel(1), aSentinel(2, { info: row({ valkey_version: '8.1.1' }) })]),
+      surveyWith(healthy, [aSentinel(1), aSentinel(2, { info: infoRow({ valkey_version: '8.1.1' }) })]),
       { ...options, coordinated: true },
       [
         '--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover. Upgrade the sentinels, or omit --coordinated',
@@ -313,7 +318,7 @@ describe('a switchover is not safe', () => {
       'with --coordinated when the only Valkey 9 sentinel cannot lead',
       surveyWith(healthy, [
         aSentinel(1),
-        aSentinel(2, { info: row({ valkey_version: '9.0.0', sentinel_tilt: 1 }) }),
+        aSentinel(2, { info: infoRow({ valkey_version: '9.0.0', sentinel_tilt: 1 }) }),
       ]),
       { ...options, coordinated: true },
       [
@@ -325,7 +330,7 @@ describe('a switchover is not safe', () => {
       surveyWith(
         healthy,
         all({
-          info: row({ valkey_version: '9.1.2' }),
+          info: infoRow({ valkey_version: '9.1.2' }),
           master: masterRow({ 'down-after-milliseconds': 2999 }),
         }),
       ),
@@ -336,7 +341,7 @@ describe('a switchover is not safe', () => {
     ],
     [
       'with a master that cannot pause writes',
-      surveyWith([aNode('10.0.0.1', { info: row({ redis_version: '6.0.16' }) }), ...healthy.slice(1)]),
+      surveyWith([aNode('10.0.0.1', { info: infoRow({ redis_version: '6.0.16' }) }), ...healthy.slice(1)]),
       options,
       [
         'the master 10.0.0.1:6379 runs version 6.0.16, but CLIENT PAUSE WRITE needs 6.2 or later. Upgrade the master to use switchover',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { healthySnapshot, masterRow, row, sentinels, settings } from '../../test/healthy-snapshot.ts';
+import { healthySnapshot, infoRow, masterRow, sentinels, settings } from '../../test/healthy-snapshot.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
 import { checkGuardReadiness } from './guard-readiness.ts';
 
@@ -13,7 +13,7 @@ test.each<[string, Partial<Snapshot>, string]>([
     sentinels({ 2: { master: masterRow({ 'down-after-milliseconds': 999 }) } }),
     'down-after-milliseconds is less than 1000',
   ],
-  ['there are two names', sentinels({ 1: { info: row({ master0: old }) } }), "under the name 'old'"],
+  ['there are two names', sentinels({ 1: { info: infoRow({ master0: old }) } }), "under the name 'old'"],
   ['a replica is hidden', settings({ 'num-slaves': 3 }), 'replica-announced no'],
   ['there is a pause', settings({ 'down-after-milliseconds': 1_800_500 }), 'are paused'],
 ])('the doctor reports whether the guard would act when %s', (_, change, expected) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { unreachable } from '../../test/broken-snapshots.ts';
-import { config, healthySnapshot, info, nodes, row, settings } from '../../test/healthy-snapshot.ts';
+import { config, healthySnapshot, info, infoRow, nodes, row, settings } from '../../test/healthy-snapshot.ts';
 import { aContext } from '../../test/program.ts';
 import { createOutput } from '../terminal/output.ts';
 import { headlineOf } from './headline.ts';
@@ -14,7 +14,7 @@ const paused = settings({ 'down-after-milliseconds': 1_800_500, flags: 'master,d
 it.each<[string, Partial<Snapshot>, boolean | undefined, RegExp]>([
   ['a healthy master', {}, true, /^Master 10.0.0.1:6379 accepts writes\.$/],
   ['wrong credentials', rejecting, undefined, /^It is unknown .* Check --node-username/],
-  ['INFO is denied', master({ info: row({}) }), undefined, /^It is unknown/],
+  ['INFO is denied', master({ info: infoRow({}) }), undefined, /^It is unknown/],
   ['only the sentinels reach the master', master({ failure: unreachable }), undefined, /^It is unknown/],
   ['CLIENT PAUSE', master({ writesPaused: true }), false, /has paused writes/],
   [

@@ -3,6 +3,7 @@ import { brokenSnapshots, unreachable } from '../../test/broken-snapshots.ts';
 import {
   healthySnapshot,
   info,
+  infoRow,
   nodes,
   replicaRow,
   row,
@@ -20,7 +21,7 @@ const everyNode = (change: Partial<NodeSnapshot>): Partial<Snapshot> =>
   nodes({ '10.0.0.1': change, '10.0.0.2': change, '10.0.0.3': change });
 const everySentinel = (change: Partial<SentinelSnapshot>): Partial<Snapshot> =>
   sentinels({ 1: change, 2: change, 3: change });
-const withoutInfo = { info: row({}), replicas: [] };
+const withoutInfo = { info: infoRow({}), replicas: [] };
 const byName = { host: 'redis-1', port: 6379 };
 const dead = { ...withoutInfo, failure: unreachable };
 const onlyMaster = { nodes: healthySnapshot().nodes.slice(0, 1) };
@@ -53,7 +54,7 @@ test.each<[string, Partial<Snapshot>, string | undefined]>([
     'replica-link',
     nodes({
       '10.0.0.1': { replicas: [] },
-      '10.0.0.2': { info: row({ master_link_status: 'up', master_replid: 'other' }) },
+      '10.0.0.2': { info: infoRow({ master_link_status: 'up', master_replid: 'other' }) },
     }),
     'the replication link of 10.0.0.2:6379 is unknown',
   ],

@@ -1,6 +1,6 @@
 // Core's parsers throw on an error reply. The CLI continues without such a reply, so it gets an empty result here.
 
-import { asMap, parseInfo as parseInfoText, type Reply } from '@switchmaster/core/internal/cli';
+import { asMap, infoFields, type Reply } from '@switchmaster/core/internal/cli';
 
 export { parseNumber as toNumber, toAddress } from '@switchmaster/core/internal/cli';
 
@@ -22,9 +22,9 @@ export function toRows(reply: Reply): Row[] {
   return Array.isArray(reply) ? reply.map(toRow) : [];
 }
 
-/** Parses the `field:value` lines of `INFO`. */
+/** Parses the `field:value` lines of `INFO`, including those with an empty value. */
 export function parseInfo(reply: Reply): Row {
-  return typeof reply === 'string' ? parseInfoText(reply) : new Map();
+  return new Map(typeof reply === 'string' ? infoFields(reply) : []);
 }
 
 /** Parses `a=1,b=2`, the format of `slave0` and `master0` in `INFO`. */

@@ -87,8 +87,10 @@ async function queryUnmonitored(
 }
 
 function replicationPeers({ replicates, replicas }: NodeSnapshot): NodeAddress[] {
-  const rows = replicas.flatMap((row) => toAddress(row.get('ip'), row.get('port')) ?? []);
-  return replicates ? [replicates, ...rows] : rows;
+  const upstream = toAddress(replicates?.host, `${replicates?.port}`);
+  return [upstream, ...replicas.map((row) => toAddress(row.get('ip'), row.get('port')))].flatMap(
+    (one) => one ?? [],
+  );
 }
 
 /**

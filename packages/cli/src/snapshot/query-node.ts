@@ -1,7 +1,7 @@
 import { ReplyError, type Reply } from '@switchmaster/core/internal/cli';
 import type { Member } from '../servers/member.ts';
 import { parseReplicaRows } from '../servers/replica-rows.ts';
-import { parseInfo, type Row, toAddress, toRow, toStrings } from '../servers/replies.ts';
+import { parseInfo, type Row, toRow, toStrings } from '../servers/replies.ts';
 import { type ClientList, emptyClientList } from './client-list.ts';
 import { certificateOf, QueryRunner } from './query-runner.ts';
 import { missingPermissionsAtNode } from './missing-permissions.ts';
@@ -75,13 +75,14 @@ export async function queryNode(
   };
 }
 
-function roleOf(role: Reply, info: Row): Pick<NodeSnapshot, 'role' | 'replicates'> {
+export function roleOf(role: Reply, info: Row): Pick<NodeSnapshot, 'role' | 'replicates'> {
   const [kind = info.get('role'), host = info.get('master_host'), port = info.get('master_port')] =
     toStrings(role);
   if (kind === 'master' || kind === 'active-replica') return { role: 'master', replicates: undefined };
   return {
     role: kind === 'slave' || kind === 'replica' ? 'replica' : undefined,
-    replicates: toAddress(host, port),
+    // `REPLICAOF` accepts any host, such as `[127.0.0.1]`, and the doctor must be able to name it.
+    replicates: host && Number(port) > 0 ? { host, port: Number(port) } : undefined,
   };
 }
 

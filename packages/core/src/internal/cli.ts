@@ -28,5 +28,5 @@ export {
 } from '../replica-selection.ts';
 export { parseRole as parseNodeRole } from '../topology/replies/node-role.ts';
 export { encodeCommand } from '../wire/resp/encoder.ts';
-export { parseInfo, parseNumber, toAddress } from '../wire/resp/fields.ts';
+export { infoFields, parseNumber, toAddress } from '../wire/resp/fields.ts';
 export { ReplyError, asMap, type Reply } from '../wire/resp/reply.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { aNode, row } from '../../../test/healthy-snapshot.ts';
+import { aNode, infoRow } from '../../../test/healthy-snapshot.ts';
 import {
   afterPromotion,
   aLeader,
@@ -78,7 +78,7 @@ describe('stuckLeaders()', () => {
       afterPromotion([
         aLeader(),
         reporting(2, promoted),
-        { ...reporting(3, promoted), info: row({ sentinel_tilt: 1 }) },
+        { ...reporting(3, promoted), info: infoRow({ sentinel_tilt: 1 }) },
       ]),
       undefined,
     ],

@@ -4,6 +4,7 @@ import {
   aSentinel,
   config,
   healthySnapshot,
+  infoRow,
   masterRow,
   nodes,
   replicaRow,
@@ -52,7 +53,7 @@ describe('a pause', () => {
     expect(pauseOf(healthySnapshot(settings(fields)))).toBeUndefined();
   });
 
-  const old = { info: row({ redis_version: '6.2.14' }) };
+  const old = { info: infoRow({ redis_version: '6.2.14' }) };
   it.each<[string, Partial<Snapshot>, readonly string[]]>([
     [
       'a master that would restart empty',

@@ -1,10 +1,14 @@
 import { isHost, isPort, type NodeAddress } from '../../address.ts';
 import type { Reply } from './reply.ts';
 
-/** Parses the `field:value` lines of `INFO`. */
+/** The `field:value` lines of `INFO`. A value may be empty, as `config_file` is without a file. */
+export function infoFields(info: string): [field: string, value: string][] {
+  return [...info.matchAll(/^([\w|.-]+):(.*)/gm)].map(([, field = '', value = '']) => [field, value]);
+}
+
+/** Parses `INFO`, without the empty fields: an empty run ID or offset is unknown, and must not be compared. */
 export function parseInfo(info: string): Map<string, string> {
-  const fields = info.matchAll(/^([\w|.-]+):(.+?)\r?$/gm);
-  return new Map([...fields].map(([, field = '', value = '']) => [field, value]));
+  return new Map(infoFields(info).filter(([, value]) => value !== ''));
 }
 
 /** Returns `undefined` if the host or port is invalid. */
