@@ -11,13 +11,15 @@ import { isVersion6, type Client, type Library } from './library.ts';
  * - `args` of a command in `multi()`, and the members of `LeaseBackend`. The first `exec()` or `use()` would throw.
  * - That arguments are encoded only when they are written (`QueuedCommand`), and that `SELECT()` records its database.
  *
+ * Early versions of node-redis 6 have no `addBatch`, so its absence proves nothing.
+ *
  * Those in `sentinel/subscription-transfer.ts` are checked on use, because only `createMultiDbSentinel()` needs them.
  */
 export const privateMembers = {
   client: ['_self', '_executeMulti', '_executePipeline'],
   clientSince5_9: ['_pause', '_unpause', '_getQueue'],
   queue: ['addCommand', 'commandsToWrite', 'flushWaitingForReply', 'flushAll', 'decoder'],
-  queueSince6: ['pendingCount', 'addBatch'],
+  queueSince6: ['pendingCount'],
   decoder: ['onErrorReply'],
   sentinel: ['_self', '_execute'],
 } as const;
@@ -40,8 +42,7 @@ export function assertClientInternals(library: Library, client: Client): void {
     if (isVersion6(library)) missing.push(...missingMembers('queueSince6', queue));
   }
   checked.add(library);
-  const needsAddBatch = !String(Reflect.get(client, '_executePipeline')).includes('.addCommand(');
-  const name = missing.find((one) => one !== 'addBatch' || needsAddBatch);
+  const [name] = missing;
   if (name === undefined) return;
   warn(
     'SWITCHMASTER_UNSUPPORTED_VERSION',

@@ -10,6 +10,7 @@ import {
 import {
   parseDurable,
   parseReadReplicas,
+  RecentWrites,
   validate,
   type AdapterStreamOptions,
 } from '@switchmaster/core/internal';
@@ -64,7 +65,9 @@ export function streamOptionsOf(options: GlideOptions): AdapterStreamOptions & {
     inFlight: validate.flag(options.repeat, 'repeat', false) ? 'resend' : 'reject',
     masterTimeoutMs: validate.duration(options.masterTimeoutMs, 'masterTimeoutMs', defaultMasterTimeoutMs),
     durable: durable ? parseDurable(durable, 'master') : undefined,
-    ...(readFrom !== 'primary' && { readReplicas: { afterWriteMs: Number.MIN_VALUE }, replicaCommands }),
+    ...(readFrom !== 'primary' && { readReplicas: true, replicaCommands }),
+    // Without `readReplicas`, a read goes to the master only while a write is in flight.
+    ...(readFrom !== 'primary' && !readReplicas && { recentWrites: new RecentWrites(0) }),
     ...(readReplicas && { readReplicas: { afterWriteMs: parseReadReplicas(readReplicas, 'master') } }),
     prefer: readFrom.startsWith('AZ') && clientAz ? sameZone(clientAz) : undefined,
     // With IAM, GLIDE sends its own tokens as the password, so the listener cannot require a secret and must not share
