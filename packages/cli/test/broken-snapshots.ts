@@ -19,7 +19,11 @@ import { superseded } from './stuck-snapshots.ts';
 
 const day = 24 * 60 * 60 * 1000;
 const at = healthySnapshot().at;
-export const unreachable: ConnectionFailure = { reason: 'unreachable', message: 'ECONNREFUSED' };
+export const unreachable: ConnectionFailure = {
+  reason: 'unreachable',
+  detail: 'closed',
+  message: 'ECONNREFUSED',
+};
 const down = (ip: string): Row => replicaRow(ip, { flags: 'slave,s_down', 'master-link-status': 'err' });
 const viewOfDown = [down('10.0.0.2'), replicaRow('10.0.0.3')];
 const seeingDown = [1, 2, 3].map((number) => aSentinel(number, { replicas: viewOfDown }));
@@ -611,7 +615,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
   ],
   [
     'a certificate has expired',
-    nodes({ '10.0.0.2': { failure: { reason: 'certificate', message: 'certificate has expired' } } }),
+    nodes({ '10.0.0.2': { failure: { reason: 'certificate', detail: 'expired', message: 'has expired' } } }),
     ['problem certificate-expiry'],
   ],
   [

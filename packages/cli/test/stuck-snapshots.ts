@@ -14,7 +14,7 @@ import {
 type Fields = Readonly<Record<string, string | number>>;
 
 const at = (host: string) => ({ host, port: 6379 });
-const refused = { reason: 'unreachable', message: 'ECONNREFUSED' } as const;
+const refused = { reason: 'unreachable', detail: 'closed', message: 'ECONNREFUSED' } as const;
 
 export const deadNode = (host: string): NodeSnapshot =>
   aNode(host, {

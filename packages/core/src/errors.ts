@@ -59,15 +59,21 @@ export class SwitchmasterError extends Error {
    * `NAME_UNKNOWN`, `AUTH_REFUSED` and `PROTOCOL_ERROR`, except when a credentials provider threw or timed out.
    */
   readonly permanent: boolean;
+  /**
+   * Why a connection failed, if `code` does not say it: `dns` for a failed lookup, `certificate` for one that was not
+   * accepted, `disconnected` if the server closed the connection without an error, and `reply-too-large`.
+   */
+  declare readonly reason?: 'dns' | 'certificate' | 'disconnected' | 'reply-too-large';
 
   constructor(
     code: SwitchmasterErrorCode,
     message: string,
-    options?: { cause?: unknown; permanent?: boolean },
+    options?: { cause?: unknown; permanent?: boolean; reason?: SwitchmasterError['reason'] | undefined },
   ) {
     super(message, options);
     this.code = code;
     this.permanent = options?.permanent ?? permanentCodes.has(code);
+    if (options?.reason) this.reason = options.reason;
     Object.defineProperty(this, errorBrand, { value: true });
   }
 
@@ -97,15 +103,10 @@ export function asSwitchmasterError(error: unknown, code: SwitchmasterErrorCode)
  */
 export function renameOptionsInError(error: Error, optionNames: Readonly<Record<string, string>>): Error {
   if (!isSwitchmasterError(error)) return error;
-  const message = error.message
-    .replace(/(?<=`)[\w.]+/g, (option) =>
-      Object.hasOwn(optionNames, option) ? `${optionNames[option]}` : option,
-    )
-    // The advice for a missing password offers the client's options or the resolver's, which may now have the same names.
-    .replace(/(`[\w.]+` and `[\w.]+`) of the client, or \1/g, '$1 of the client');
-  if (message === error.message) return error;
-  const { code, cause, permanent } = error;
-  return new SwitchmasterError(code, message, { permanent, ...(cause !== undefined && { cause }) });
+  const message = error.message.replace(/(?<=`)[\w.]+/g, (option) =>
+    Object.hasOwn(optionNames, option) ? `${optionNames[option]}` : option,
+  );
+  return message === error.message ? error : withMessage(error, message);
 }
 
 /** Capitalizes a leading `sentinel` or `node`, and adds a final period. Host names and option names keep their case. */
@@ -156,9 +157,16 @@ export function isTransient(error: SwitchmasterError): boolean {
 
 /** A copy of an error, with its marks, whose message ends with `advice`. */
 export function withAdvice(error: SwitchmasterError, advice: string): SwitchmasterError {
-  const { code, message, cause, permanent } = error;
-  const options = { permanent, ...(cause !== undefined && { cause }) };
-  const copy = new SwitchmasterError(code, `${toSentence(message)} ${advice}`, options);
+  return withMessage(error, `${toSentence(error.message)} ${advice}`);
+}
+
+function withMessage(error: SwitchmasterError, message: string): SwitchmasterError {
+  const { code, cause, permanent, reason } = error;
+  const copy = new SwitchmasterError(code, message, {
+    permanent,
+    reason,
+    ...(cause !== undefined && { cause }),
+  });
   for (const marked of [wrongServerErrors, silenceErrors, transientErrors])
     if (marked.has(error)) marked.add(copy);
   return copy;

@@ -192,7 +192,7 @@ it('the error for a missing password names the options that can hold it', async 
   const credentials = clientCredentials(() => ({}));
   await using resolver = createResolver({ nodes: [formatAddress(node)], node: { credentials } });
   await expect(resolver.master(within(20_000))).rejects.toThrow(
-    'NOAUTH. Check `username` and `password` of the client, or `node.username` and `node.password`: no password is set.',
+    'NOAUTH. Check `username` and `password` of the client: no password is set.',
   );
 });
 

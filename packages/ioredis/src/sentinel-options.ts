@@ -43,7 +43,7 @@ export const optionNames: Readonly<Record<string, string>> = {
   commandTimeoutMs: 'SWITCHMASTER_TIMEOUT_MS',
   'node.username': 'username',
   'node.password': 'password',
-  'node.tls': 'tls` with `enableTLSForSentinelMode',
+  'node.tls': 'tls',
   'sentinel.username': 'sentinelUsername',
   'sentinel.password': 'sentinelPassword',
   'sentinel.tls': 'sentinelTLS',

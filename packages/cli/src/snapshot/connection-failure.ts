@@ -1,4 +1,4 @@
-import { formatAddress, isSwitchmasterError } from '@switchmaster/core';
+import { formatAddress, isSwitchmasterError, type SwitchmasterError } from '@switchmaster/core';
 import { ReplyError, type ServerKind } from '@switchmaster/core/internal/cli';
 import { describeAuthCode } from '../terminal/auth-codes.ts';
 import { withoutPeriod } from '../terminal/format.ts';
@@ -7,12 +7,31 @@ import type { NodeSnapshot, ConnectionFailure } from './snapshot.ts';
 /** Classifies an error from connecting to a server or querying it. */
 export function toConnectionFailure(error: unknown): ConnectionFailure {
   const message = error instanceof Error ? error.message : String(error);
-  // Reduce an authentication error to its cause, because the doctor's finding adds the server's address and a hint.
-  const shortMessage = message.replace(/^.* rejected the connection: (\w+)\. Check .*$/s, (_, code: string) =>
-    describeAuthCode(code),
-  );
-  return { reason: classify(error, message), message: shortMessage };
+  const reason = classify(error, message);
+  if (!isSwitchmasterError(error)) return { reason, message };
+  const detail = detailOf(error);
+  return { reason, message: describeRejectedLogin(error) ?? message, ...(detail && { detail }) };
 }
+
+/** Only the cause, because the doctor's finding adds the server's address and a hint. A denied command keeps its message. */
+function describeRejectedLogin({ code, cause }: SwitchmasterError): string | undefined {
+  const isRejected = code === 'AUTH_REFUSED' && cause instanceof ReplyError && cause.code !== 'NOPERM';
+  return isRejected ? describeAuthCode(cause.code) : undefined;
+}
+
+function detailOf({ reason, cause }: SwitchmasterError): ConnectionFailure['detail'] {
+  // A host name with several addresses fails with an error for each.
+  const causes = (cause instanceof AggregateError ? cause.errors : [cause ?? {}]) as NodeJS.ErrnoException[];
+  if (reason === 'certificate')
+    return causes.some(({ code }) => /CERT_HAS_EXPIRED|CERTIFICATE_EXPIRED/.test(code ?? ''))
+      ? 'expired'
+      : undefined;
+  // Without a system call, the code comes from a DNS lookup or from TLS, and says nothing about the port.
+  const isRefused = causes.some(({ code, syscall }) => syscall && closedPortCodes.has(code));
+  return reason === 'disconnected' || isRefused ? 'closed' : undefined;
+}
+
+const closedPortCodes: ReadonlySet<unknown> = new Set(['ECONNREFUSED', 'ECONNRESET', 'EPIPE']);
 
 /** Says why the master cannot be queried and what to check. Returns `undefined` if the master can be queried. */
 export function describeMasterFailure({ address, failure }: NodeSnapshot): string | undefined {
@@ -40,7 +59,7 @@ function classify(error: unknown, message: string): ConnectionFailure['reason'] 
   if (!isSwitchmasterError(error)) return 'unreachable';
   if (error.code === 'AUTH_REFUSED') return 'refused';
   if (error.code === 'TIMED_OUT') return 'silent';
-  if (error.code === 'PROTOCOL_ERROR' && message.includes('certificate')) return 'certificate';
+  if (error.reason === 'certificate') return 'certificate';
   return 'unreachable';
 }
 

@@ -48,7 +48,7 @@ export function masterState(snapshot: Snapshot): MasterState {
 
 /** Whether the host is up but nothing listens on the port. */
 export function isProcessDown({ failure }: Pick<NodeSnapshot, 'failure'>): boolean {
-  return failure?.reason === 'unreachable' && /ECONNREFUSED|ECONNRESET|EPIPE|closed/.test(failure.message);
+  return failure?.reason === 'unreachable' && failure.detail === 'closed';
 }
 
 /** The maximum age of a reply that counts as recent. Sentinels send `PING` every second. */

@@ -102,10 +102,9 @@ function serverConnection(connection: Connection, endpoint: Endpoint): ServerCon
 }
 
 function explainLimit(error: unknown, endpoint: Endpoint): unknown {
-  if (!isSwitchmasterError(error) || !error.message.includes(`longer than ${maxReplyBytes} bytes`))
-    return error;
+  if (!isSwitchmasterError(error) || error.reason !== 'reply-too-large') return error;
   const message = `${describeEndpoint(endpoint)} sent a reply that exceeds the limit of ${maxReplyMiB} MiB, which fits CLIENT LIST with about 100,000 connections`;
-  return new SwitchmasterError('PROTOCOL_ERROR', toSentence(message), { cause: error });
+  return new SwitchmasterError('PROTOCOL_ERROR', toSentence(message), { cause: error, reason: error.reason });
 }
 
 /** This package's sockets are unref'd, so a pending call must keep the process alive itself. */

@@ -1,10 +1,10 @@
 import { defaultPorts, formatAddress, isPort, type ServerKind } from '../address.ts';
 import { tlsFromEnv } from '../cross-copy.ts';
-import { renameOptionsInError, SwitchmasterError } from '../errors.ts';
+import { SwitchmasterError } from '../errors.ts';
 import { invalid, show } from '../validate.ts';
 import { parseAddressString, parseLocation, type Location } from './addresses.ts';
 import type { ResolverOptions } from './types.ts';
-import { credentialOrigins, parseServerOptions, type ServerOptions } from './server.ts';
+import { credentialOrigins, parseTls, type ServerOptions } from './server.ts';
 import * as setting from './settings.ts';
 import { checkVariables } from './refusals/check-variables.ts';
 import { foreignSentinelVariables } from './refusals/variable-warnings.ts';
@@ -162,11 +162,7 @@ function serverOptions(
     : server.password;
   const tls = setting.tls(server, nameOf);
   const tlsFiles = (['ca', 'cert', 'key'] as const).filter((key) => server[key]).map(nameOf);
-  try {
-    if (tls) parseServerOptions(kind, undefined, { tls });
-  } catch (error) {
-    throw renameOptionsInError(error as Error, { [`${kind}.tls`]: tlsFiles.join('`, `') });
-  }
+  parseTls(tls, tlsFiles.join(', ') || `${kind}.tls`);
   if (password === undefined) return tls ? { tls } : undefined;
   const options = { username, password, ...(tls && { tls }) };
   credentialOrigins.set(

@@ -69,7 +69,7 @@ export function parseServerOptions(
     origin === undefined || parsed instanceof DynamicCredentials ? parsed : { ...parsed, origin };
   return {
     credentials: fromUrl && isEmpty(explicit) && !isEmpty(fromUrl) ? fromUrl : explicit,
-    tls: parseTls(tls ?? undefined, option) ?? (url?.secure && url.kind === option ? {} : undefined),
+    tls: parseTls(tls ?? undefined, `${option}.tls`) ?? (url?.secure && url.kind === option ? {} : undefined),
     lookup,
     family: url?.family,
     replied: new Set(),
@@ -118,16 +118,15 @@ function parseProvider(
 }
 
 /** Loads certificates and keys once, so that an invalid one fails now instead of at each connection. */
-function parseTls(tls: ServerOptions['tls'], option: ServerKind): ConnectionOptions | undefined {
+export function parseTls(tls: ServerOptions['tls'], option: string): ConnectionOptions | undefined {
   if (tls === undefined || typeof tls === 'boolean') return tls ? {} : undefined;
-  if (typeof tls !== 'object')
-    throw invalid(`${option}.tls`, 'true, false or options of tls.connect()', kindOf(tls));
+  if (typeof tls !== 'object') throw invalid(option, 'true, false or options of tls.connect()', kindOf(tls));
   try {
     createSecureContext(tls);
     return tls;
   } catch (error) {
     // Node.js appends the received value, which may be a key, to its message.
     const reason = (error as Error).message.replace(/\.? Received\b[^]*/, '');
-    throw invalid(`${option}.tls`, 'options that tls.connect() can use', `'${reason}'`);
+    throw invalid(option, 'options that tls.connect() can use', `'${reason}'`);
   }
 }

@@ -12,6 +12,7 @@ import {
   describeTlsError,
   hasReplied,
   peerOf,
+  reasonOf,
   reset,
   type Endpoint,
 } from './dial.ts';
@@ -20,7 +21,7 @@ import { commandName, type Command } from './command.ts';
 import { restriction } from './handshake-errors.ts';
 import { Login } from './login.ts';
 import { redactDecoderError, redactServerText } from './redact.ts';
-import { ReplyError, type Reply } from './resp/reply.ts';
+import { ReplyError, ReplyTooLargeError, type Reply } from './resp/reply.ts';
 import { logGiveUp } from './slow/log.ts';
 import type { RetriedEndpoint, SlowConnections } from './slow/slow-connections.ts';
 
@@ -260,23 +261,28 @@ export class Connection {
 
   #invalidReplyError(cause: Error): SwitchmasterError {
     const redacted = redactDecoderError(cause.message, this.#credentials);
-    const options = redacted === cause.message ? { cause } : undefined;
+    const reason = cause instanceof ReplyTooLargeError ? 'reply-too-large' : undefined;
+    const options = { reason, ...(redacted === cause.message && { cause }) } as const;
     return this.#error('PROTOCOL_ERROR', `sent invalid RESP: ${redacted}`, options);
   }
 
   #connectionLostError(cause: Error | undefined): SwitchmasterError {
     const { kind, tls } = this.#endpoint;
     const tlsProblem = cause && describeTlsError(this.#endpoint, cause);
-    if (tlsProblem) return this.#error('PROTOCOL_ERROR', tlsProblem, { cause });
+    if (tlsProblem) return this.#error('PROTOCOL_ERROR', tlsProblem, { cause, reason: reasonOf(cause) });
     const hint = !tls && !hasReplied(this.#endpoint) ? `. If it expects TLS, set \`${kind}.tls\`` : '';
     const code = kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
     const refusal = this.#resp.refusal && new ReplyError(this.redact(this.#resp.refusal));
     if (refusal) return this.#error(code, `rejected the connection: ${refusal.message}`, { cause: refusal });
-    const reason = cause?.message ?? 'the server closed the connection';
-    return this.#error(code, `disconnected: ${reason}${hint}`, { cause });
+    const problem = `disconnected: ${cause?.message ?? 'the server closed the connection'}${hint}`;
+    return this.#error(code, problem, { cause, reason: cause ? undefined : 'disconnected' });
   }
 
-  #error(code: SwitchmasterErrorCode, problem: string, options?: { cause: unknown }): SwitchmasterError {
+  #error(
+    code: SwitchmasterErrorCode,
+    problem: string,
+    options?: ConstructorParameters<typeof SwitchmasterError>[2],
+  ): SwitchmasterError {
     return new SwitchmasterError(code, toSentence(`${describeEndpoint(this.#endpoint)} ${problem}`), options);
   }
 

@@ -73,7 +73,8 @@ export function restriction(endpoint: Endpoint, query: Query, reply: ReplyError)
 function credentialsHint({ kind, credentials }: Endpoint, isMissing: boolean): string {
   const origin = originOf(credentials);
   const ownOptions = `\`${kind}.username\` and \`${kind}.password\``;
-  if (isMissing && origin) return `Check ${origin}, or ${ownOptions}: no password is set.`;
+  const alternative = origin === urlOrigin ? `, or ${ownOptions}` : '';
+  if (isMissing && origin) return `Check ${origin}${alternative}: no password is set.`;
   // A sentinel that rejects the URL's credentials needs its own.
   return `Check ${!origin || (kind === 'sentinel' && origin === urlOrigin) ? ownOptions : origin}.`;
 }

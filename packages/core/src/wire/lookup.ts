@@ -114,7 +114,9 @@ export function isLookupHung(host: string, { family, lookup, tls }: HostOptions)
   return running?.hasTimedOut === true && !running.late && !isExpired(running, custom !== undefined);
 }
 
-export class LookupTimeoutError extends Error {
+export class LookupError extends Error {}
+
+export class LookupTimeoutError extends LookupError {
   constructor(host: string) {
     super(`DNS lookup of ${host} timed out after ${lookupTimeoutMs} ms`);
   }
@@ -152,7 +154,7 @@ function start(
     const { code } = Object(cause) as NodeJS.ErrnoException;
     // The code of a `DOMException` is a number.
     const fields = typeof code === 'string' ? { code } : {};
-    done({ error: Object.assign(new Error(message, { cause }), fields) });
+    done({ error: Object.assign(new LookupError(message, { cause }), fields) });
   };
   try {
     lookup(host, { ...options, all: true }, (error, found, family = 4) => {

@@ -15,7 +15,7 @@ export const certificateExpiry: Rule = {
   blocksSwitchover: false,
   check: ({ nodes, sentinels, at }) =>
     [...nodes, ...sentinels].flatMap((server) => {
-      if (server.failure?.reason === 'certificate' && /expired/.test(server.failure.message))
+      if (server.failure?.detail === 'expired')
         return [finding(server, 'problem', 'has expired, or that of its CA has')];
       const days = Math.floor(((server.certificate?.validUntil ?? Infinity) - at) / dayMs);
       if (days > soonDays) return [];

@@ -11,7 +11,7 @@ export const certificateName: Rule = {
   blocksSwitchover: false,
   check: ({ nodes, sentinels }) =>
     [...nodes, ...sentinels].flatMap((server) => {
-      const rejected = server.failure?.reason === 'certificate' && !/expired/.test(server.failure.message);
+      const rejected = server.failure?.reason === 'certificate' && server.failure.detail !== 'expired';
       const problem = rejected ? server.failure?.message : server.certificate?.mismatch;
       if (problem === undefined) return [];
       return [

@@ -1,4 +1,5 @@
 import dns from 'node:dns';
+import { isSwitchmasterError } from '@switchmaster/core';
 import { addressKey, sameAddress } from '@switchmaster/core/internal';
 import type { ConnectionOptions } from '../connection-options.ts';
 import { peersOf, type Sentinel } from './discovery.ts';
@@ -41,7 +42,7 @@ export async function findAtSameIp(
 
 /** Returns address keys. A lookup that has just failed is not repeated, because it can take seconds. */
 async function lookUp({ address, error }: Sentinel, { mapAddress }: ConnectionOptions): Promise<string[]> {
-  if (error?.message.includes('DNS lookup')) return [];
+  if (isSwitchmasterError(error) && error.reason === 'dns') return [];
   const { host, port } = mapAddress(address);
   return await new Promise((resolve) => {
     dns.lookup(host, { all: true }, (failure, found) =>

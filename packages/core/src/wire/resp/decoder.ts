@@ -1,4 +1,4 @@
-import { ProtocolError, type Push, type Reply, ReplyError } from './reply.ts';
+import { ProtocolError, type Push, type Reply, ReplyError, ReplyTooLargeError } from './reply.ts';
 import {
   type AggregateType,
   bigNumber,
@@ -194,7 +194,7 @@ export class Decoder {
     if (length === -1) return this.#value(null);
     if (type !== '$' && type !== '=' && type !== '!') return this.#aggregate(type, length);
     if (length > this.#limits.maxBulkBytes) {
-      throw new ProtocolError(`a bulk string is longer than ${this.#limits.maxBulkBytes} bytes`);
+      throw new ReplyTooLargeError(`a bulk string is longer than ${this.#limits.maxBulkBytes} bytes`);
     }
     this.#countBytes(length + 2);
     this.#state = { at: 'bulk', type, length };
@@ -263,7 +263,7 @@ export class Decoder {
   #countBytes(length: number): void {
     this.#replyBytes += length;
     if (this.#replyBytes > this.#limits.maxReplyBytes) {
-      throw new ProtocolError(`a reply is longer than ${this.#limits.maxReplyBytes} bytes`);
+      throw new ReplyTooLargeError(`a reply is longer than ${this.#limits.maxReplyBytes} bytes`);
     }
   }
 }

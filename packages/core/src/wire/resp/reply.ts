@@ -30,6 +30,9 @@ export class ProtocolError extends Error {
   override readonly name: string = 'ProtocolError';
 }
 
+/** A reply or one of its strings exceeds the decoder's limit. */
+export class ReplyTooLargeError extends ProtocolError {}
+
 /**
  * Converts a RESP3 map or a flat RESP2 array to a `Map`. Non-scalar values are skipped, so that fields added by newer
  * servers cause no errors.

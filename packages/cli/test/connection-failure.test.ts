@@ -1,5 +1,4 @@
-// Where neither the code nor the cause of an error identifies the problem, the CLI reads core's message. These tests use
-// real errors, so that they fail if such a message is reworded.
+// The CLI classifies a failure by the `code`, `reason` and `cause` of core's error, so these tests use real errors.
 
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
@@ -53,6 +52,21 @@ describe('a rejected connection', () => {
     const tls = { ca: certificate.ca, checkServerIdentity: () => new Error('not accepted') };
     expect(toConnectionFailure(await errorAt(node, { tls })).reason).toBe('certificate');
   });
+
+  it('has the detail `expired` for an expired certificate', async () => {
+    const certificate = selfSignedCertificate({ expired: true });
+    await using node = await startFakeNode({ tls: certificate });
+    expect(toConnectionFailure(await errorAt(node, { tls: { ca: certificate.ca } })).detail).toBe('expired');
+  });
+
+  it('is not taken for an expired certificate because of a host name', async () => {
+    const certificate = selfSignedCertificate();
+    await using node = await startFakeNode({ tls: certificate });
+    const failure = toConnectionFailure(
+      await errorAt(node, { tls: { ca: certificate.ca, servername: 'expired.test' } }),
+    );
+    expect([failure.reason, failure.detail]).toEqual(['certificate', undefined]);
+  });
 });
 
 describe('a process', () => {
@@ -84,7 +98,22 @@ describe('a process', () => {
   });
 
   it('may be running if its name does not resolve', async () => {
-    const lookup: ServerOptions['lookup'] = (_host, _options, done) => done(new Error('ENOTFOUND'), []);
-    expect(await isDownAt({ host: 'node.test', port: 6379 }, { lookup })).toBe(false);
+    const refused = Object.assign(new Error('queryA ECONNREFUSED'), {
+      code: 'ECONNREFUSED',
+      syscall: 'queryA',
+    });
+    const lookup: ServerOptions['lookup'] = (_host, _options, done) => done(refused, []);
+    const error = await errorAt({ host: 'node.test', port: 6379 }, { lookup });
+    expect(error).toHaveProperty('reason', 'dns');
+    expect(isProcessDown({ failure: toConnectionFailure(error) })).toBe(false);
+  });
+
+  it('is down if all addresses of its name refuse connections', async () => {
+    const addresses = [
+      { address: '127.0.0.1', family: 4 },
+      { address: '::1', family: 6 },
+    ];
+    const lookup: ServerOptions['lookup'] = (_host, _options, done) => done(null, addresses);
+    expect(await isDownAt({ host: 'node.test', port: closedPort }, { lookup })).toBe(true);
   });
 });
