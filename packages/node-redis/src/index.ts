@@ -20,14 +20,7 @@ import { createFailoverSentinel, type SentinelClient } from './sentinel/create-s
 import type { FollowingOptions, SwitchmasterClientOptions } from './options.ts';
 import type { SentinelFailoverOptions } from './sentinel/failover-options.ts';
 
-export type { SentinelClient, SentinelCommands, SentinelMethods } from './sentinel/create-sentinel.ts';
-export type { SentinelFailoverOptions } from './sentinel/failover-options.ts';
-export type {
-  FollowingOptions,
-  ReconnectStrategy,
-  SocketOptions,
-  SwitchmasterClientOptions,
-} from './options.ts';
+export type * from './public-types.ts';
 
 /**
  * Creates a client of the package `redis` that follows the master through failovers. It has node-redis' own API and
