@@ -33,4 +33,6 @@ export const libraries: readonly Library[] = [
     load: async () => (await import('./workloads/rate-limiter-flexible.ts')).start,
   },
   { name: 'connect-redis', load: async () => (await import('./workloads/connect-redis.ts')).start },
+  { name: 'cache-manager', load: async () => (await import('./workloads/caches.ts')).cacheManager },
+  { name: 'Cacheable', load: async () => (await import('./workloads/caches.ts')).cacheable },
 ];

@@ -7,7 +7,7 @@ import { ignore, type Start } from '../workload.ts';
 export const start: Start = async ({ isPlain, name, deployment, work, wrong }) => {
   const client = isPlain
     ? createSentinel({ name: deployment.name, sentinelRootNodes: deployment.sentinels }).on('error', ignore)
-    : createClient(deployment, { repeat: true }).on('error', ignore);
+    : createClient(deployment, { repeat: true, commandOptions: { timeout: 60_000 } }).on('error', ignore);
   await client.connect();
   const store = new RedisStore({ client, prefix: `${name}:` });
   const session = { cookie: new Cookie() };
