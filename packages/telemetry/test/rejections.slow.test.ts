@@ -72,7 +72,9 @@ async function pauseWrites(): Promise<void> {
 
 async function killPausedClient(): Promise<void> {
   const id = await eventually(async () => {
-    const [, found] = /^id=(\d+) .* flags=b /m.exec(String(await onMaster('CLIENT', 'LIST'))) ?? [];
+    // The pause also blocks the sentinel, whose hello message is a PUBLISH.
+    const [, found] =
+      /^id=(\d+) .* flags=b .* cmd=incr /m.exec(String(await onMaster('CLIENT', 'LIST'))) ?? [];
     if (found === undefined) throw new Error('No write has arrived');
     return found;
   });
