@@ -32,10 +32,17 @@ function ioredis(options: { autoResendUnfulfilledCommands?: boolean }): Client {
   return { write: (key) => redis.incr(prefix + key), close: () => redis.disconnect() };
 }
 
-export type Library = 'ioredis' | 'ioredis without resending' | 'node-redis' | 'GLIDE' | 'store';
+export type Library =
+  | 'ioredis'
+  | 'ioredis with resending'
+  | 'ioredis without resending'
+  | 'node-redis'
+  | 'GLIDE'
+  | 'store';
 
 const factories: Record<Library, () => Client | Promise<Client>> = {
-  ioredis: () => ioredis({ autoResendUnfulfilledCommands: true }),
+  ioredis: () => ioredis({}),
+  'ioredis with resending': () => ioredis({ autoResendUnfulfilledCommands: true }),
   'ioredis without resending': () => ioredis({ autoResendUnfulfilledCommands: false }),
   async 'node-redis'() {
     const redis = isPlain ? plainSentinel() : createClient(deployment).on('error', ignore);

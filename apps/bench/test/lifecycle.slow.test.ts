@@ -10,14 +10,15 @@ import type { Library } from './lifecycle-program.ts';
 const file = await bundleProgram('apps/bench/test/lifecycle-program.ts');
 const libraries: readonly Library[] = [
   'ioredis',
+  'ioredis with resending',
   'ioredis without resending',
   'node-redis',
   'GLIDE',
   'store',
 ];
 
-/** Longer than the program's timer. */
-const freezeMs = 600;
+/** Longer than the program's timer, and long enough to make the resolver's check of the master's role 250 ms late. */
+const freezeMs = 1500;
 /** A plain client may never reply. It gets this much more time than ours. */
 const plainGraceMs = 500;
 
@@ -125,7 +126,6 @@ async function failOver(cluster: Cluster): Promise<void> {
   await cluster.masterAfter(old);
 }
 
-const inDoubt = 'IN_DOUBT, ran 0 times';
 const rows: readonly Row[] = [
   {
     title: 'of a new process, with round trips of 80 ms',
@@ -140,8 +140,6 @@ const rows: readonly Row[] = [
     title: 'of a timer, after a freeze in which the connections were closed',
     act: afterFreeze(closeConnections),
     key: 'timer',
-    // The timer runs before the process has read that the connection is closed.
-    allowed: { 'ioredis without resending': inDoubt },
   },
   {
     title: 'after a freeze in which the connections were reset',
@@ -150,12 +148,7 @@ const rows: readonly Row[] = [
   {
     title: 'after a freeze in which the connections were silently dropped',
     act: afterFreeze((cluster) => proxiesOf(cluster).forEach((proxy) => proxy.blackholeExisting())),
-    allowed: {
-      'ioredis without resending': inDoubt,
-      'node-redis': inDoubt,
-      GLIDE: inDoubt,
-      store: 'TIMED_OUT, ran 0 times',
-    },
+    allowed: { store: 'TIMED_OUT, ran 0 times' },
   },
   { title: 'after a freeze in which the master changed', act: afterFreeze(failOver), replicas: 1 },
   {
@@ -170,9 +163,6 @@ const rows: readonly Row[] = [
     act: afterFreeze(failOver),
     key: 'timer',
     replicas: 1,
-    // The freeze looks like waiting for I/O, and the timer runs before the sentinel's events are read. So the old master
-    // runs the write, and unless the process has stalled recently, no offset shows that the new master lacks it.
-    allowed: { 'ioredis without resending': inDoubt },
   },
 ];
 

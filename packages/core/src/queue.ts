@@ -11,6 +11,21 @@ export class Queue<Item> {
     return this.#items[this.#head];
   }
 
+  at(index: number): Item | undefined {
+    return this.#items[this.#head + index];
+  }
+
+  set(index: number, item: Item): void {
+    this.#items[this.#head + index] = item;
+  }
+
+  /** The time that this takes does not depend on the number of later items. */
+  remove(index: number, count: number): void {
+    const head = this.#head;
+    this.#items.copyWithin(head + count, head, head + index);
+    for (let removed = 0; removed < count; removed++) this.shift();
+  }
+
   push(item: Item): void {
     this.#items.push(item);
   }

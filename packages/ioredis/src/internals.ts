@@ -25,8 +25,11 @@ export interface QueuedCommand {
   readonly select: number;
 }
 
-interface CommandQueue<Item = QueuedCommand> {
+export interface CommandQueue<Item = QueuedCommand> {
   readonly length: number;
+  peekAt(index: number): Item | undefined;
+  push(item: Item): void;
+  removeOne(index: number): Item | undefined;
   shift(): Item | undefined;
   toArray(): Item[];
 }
@@ -68,10 +71,10 @@ export interface RedisClass {
   };
 }
 
-type Flag = 'autoResubscribe' | 'enableOfflineQueue' | 'monitor';
+type Option = 'autoResubscribe' | 'enableOfflineQueue' | 'monitor' | 'socketTimeout';
 
-/** The options that the patches read, which ioredis tests for truthiness. The public type `Client` does not name them. */
-export function optionsOf(client: Client): Partial<Record<Flag, unknown>> {
+/** The options that the patches read. The public type `Client` does not name them. */
+export function optionsOf(client: Client): Partial<Record<Option, unknown>> {
   return client.options;
 }
 
@@ -81,8 +84,8 @@ export function pendingCommands(client: Client | undefined): Command[] {
 }
 
 /** The commands that wait for the next connection. */
-export function offlineCommands(client: Client): readonly QueuedCommand[] {
-  return (Reflect.get(client, 'offlineQueue') as { toArray(): QueuedCommand[] }).toArray();
+export function offlineQueueOf(client: Client): CommandQueue {
+  return Reflect.get(client, 'offlineQueue') as CommandQueue;
 }
 
 /** Removes the commands that match from those that were in flight when the connection closed, and returns them. */
@@ -94,7 +97,7 @@ export function takeInFlight(
   for (const item of queue?.toArray() ?? []) {
     queue?.shift();
     if (matches(item.command)) taken.push(item.command);
-    else (queue as unknown as QueuedCommand[]).push(item);
+    else queue?.push(item);
   }
   return taken;
 }

@@ -13,7 +13,7 @@ import type { Client, RedisClass } from './internals.ts';
 export const privateMembers = {
   prototype: ['parseOptions', 'setStatus', 'flushQueue', '_readyCheck'],
   client: ['offlineQueue', 'commandQueue'],
-  queue: ['toArray'],
+  queue: ['toArray', 'peekAt', 'removeOne'],
   command: ['args', 'getKeys', 'inTransaction', 'promise', 'resolve', 'reject', 'toWritable'],
   closedClient: ['prevCondition', 'prevCommandQueue'],
   connectedClient: ['stream', 'condition'],

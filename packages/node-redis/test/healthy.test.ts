@@ -45,7 +45,9 @@ describe.each(libraries)('%s: without a failover', (_, library) => {
   });
 
   test('commands are sent without waiting for earlier replies', async () => {
-    const client = await createTestClient(library, resolver, { commandOptions: { timeout: 0 } }).connect();
+    // Without `repeat`, the pause would count as a silent master after 250 ms.
+    const options = { repeat: true, commandOptions: { timeout: 0 } };
+    const client = await createTestClient(library, resolver, options).connect();
     onTestFinished(() => client.destroy());
     const id = await client.clientId();
     await master.command('CLIENT', 'PAUSE', 60_000, 'WRITE');

@@ -71,6 +71,16 @@ export class Connection {
     return this.#streams.every(({ isHeld }) => isHeld);
   }
 
+  /** How many commands GLIDE has written so far. */
+  get commands(): number {
+    return this.#listener.commands;
+  }
+
+  /** Keeps those of GLIDE's first `count` commands from running that have not been sent to a server. */
+  withdrawFirst(count: number): void {
+    for (const stream of this.#streams) stream.withdrawAllBut?.(this.commands - count);
+  }
+
   /** Creates the client, unless that is done or in progress. */
   start(): void {
     if (this.#starting) return;

@@ -28,6 +28,8 @@ const greetingTimeoutMs = 10_000;
  */
 export class PrivateListener {
   readonly secret: string = randomBytes(32).toString('hex');
+  /** How many commands GLIDE has written, on all its connections. */
+  commands = 0;
   readonly #server = createServer({ noDelay: true }, (socket) => this.#accept(socket)).unref();
   readonly #owner: ListenerOwner;
   /** A connection has no relay until it has presented the secret. */
@@ -88,7 +90,7 @@ export class PrivateListener {
   }
 
   #connect(socket: Socket): Relay {
-    const relay = new Relay(socket.ref(), this.#owner.createStream());
+    const relay = new Relay(socket.ref(), this.#owner.createStream(), (count) => (this.commands += count));
     this.#connections.set(socket, relay);
     return relay;
   }

@@ -13,9 +13,12 @@ export class Relay {
   readonly #socket: Socket;
   readonly #stream: FailoverStream;
   readonly #commands = new MessageCounter();
+  readonly #onCommands: (count: number) => void;
   #isDetached = false;
 
-  constructor(socket: Socket, stream: FailoverStream) {
+  /** `onCommands` is called with the number of commands that were just passed to the stream. */
+  constructor(socket: Socket, stream: FailoverStream, onCommands: (count: number) => void) {
+    this.#onCommands = onCommands;
     this.#socket = socket;
     this.#stream = stream;
     socket.on('data', (chunk: Buffer) => this.forward(chunk));
@@ -29,6 +32,7 @@ export class Relay {
     const { total } = this.#commands;
     this.#commands.read(chunk);
     if (this.#isDetached) return this.#reject(this.#commands.total - total);
+    this.#onCommands(this.#commands.total - total);
     this.#stream.cork();
     this.#stream.write(chunk);
     this.#stream.uncork();

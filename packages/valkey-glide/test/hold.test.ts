@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { createResolver } from '@switchmaster/core';
 import { isPromotionExpected } from '@switchmaster/core/internal';
 import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
-import { Batch, GlideClient, ProtocolVersion } from '@valkey/valkey-glide';
+import { Batch, GlideClient, ProtocolVersion, TimeoutError } from '@valkey/valkey-glide';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { GlideOptions } from '../src/index.ts';
 import { connect } from './support.ts';
@@ -88,6 +88,28 @@ test('`masterTimeoutMs` rejects a held command with the reason, and the command 
   abort();
   await eventually(() => client.ping());
   expect(master.data.size).toBe(0);
+});
+
+test('a write that times out while it waits for a silent master never runs', async () => {
+  const { client, master, abort } = await startHold({ requestTimeout: 400 });
+  abort();
+  await eventually(() => client.ping());
+  master.hang('get');
+  await eventually(async () => {
+    await expect(client.get('key')).rejects.toThrow('timed out');
+    expect(master.received.map(({ text }) => text)).toContain('GET key');
+  });
+  const expired = [
+    client.set('a', 'value'),
+    client.exec(new Batch(false).set('b', 'value').set('c', 'value'), true),
+    client.exec(new Batch(false).set('d', 'value'), true, { timeout: 400 }),
+  ];
+  await Promise.all(expired.map((call) => expect(call).rejects.toThrow(TimeoutError)));
+  const pending = client.exec(new Batch(false).set('e', 'value'), true, { timeout: 60_000 });
+  await expect(client.get('key')).rejects.toThrow('timed out');
+  master.resume();
+  expect(await pending).toEqual(['OK']);
+  expect([...master.data.keys()]).toEqual(['e']);
 });
 
 test('a short `masterTimeoutMs` does not reject a command that was sent before the hold', async () => {

@@ -80,6 +80,8 @@ export interface Connection {
   readonly flow: FlowControl;
   readonly replyCheck: ReplyCheck;
   lastReadAt: number;
+  /** While the queue waits for a reply (`sending/silence.ts`): `lastReadAt` when that began. */
+  silentSince: number | undefined;
   closedAt: number | undefined;
   /** Like `lastReadAt`, but messages do not count while a command is blocked, because they can arrive indefinitely. */
   progressAt: number;
@@ -121,6 +123,7 @@ export function createConnection(dial: Dial): Connection {
     flow: new FlowControl(),
     replyCheck: new ReplyCheck(),
     lastReadAt: -Infinity,
+    silentSince: undefined,
     closedAt: undefined,
     progressAt: -Infinity,
     offsetQueries: { lastUncoveredWrite: -1, hasFailed: false, lastInfo: undefined },

@@ -26,6 +26,8 @@ export interface ResolverInternals extends Versioned {
   allowsReads(): boolean;
   /** Whether the master is known to reject writes with `NOREPLICAS`. */
   rejectsWrites(): boolean;
+  /** When the next check of the master's role is due. It stays in the past until the master has replied. */
+  roleCheckDueAt(): number;
 }
 
 /** For a fake or custom resolver, which predicts no failover. */
@@ -39,6 +41,7 @@ export const defaultInternals: ResolverInternals = {
   isHandoverPending: () => false,
   allowsReads: () => false,
   rejectsWrites: () => false,
+  roleCheckDueAt: () => Infinity,
 };
 
 /** @throws SwitchmasterError `INVALID_OPTION` for a resolver from another version of this package. */

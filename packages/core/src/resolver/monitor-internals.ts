@@ -5,6 +5,7 @@ import type { ParsedResolverOptions } from '../options/deployment.ts';
 import type { NodeConnectionOptions } from '../options/server.ts';
 import type { ClientRoute } from '../standalone/types.ts';
 import { isRejectingWrites, readOnlyMaster } from '../topology/holds/few-replicas.ts';
+import { roleCheckDueAt } from '../topology/polling/role-check.ts';
 import { version } from '../version.ts';
 import type { ResolverInternals } from './internals.ts';
 import type { MasterMonitor } from './master-monitor.ts';
@@ -60,6 +61,10 @@ export class MonitorInternals implements ResolverInternals {
 
   rejectsWrites(): boolean {
     return !this.#isClosed && isRejectingWrites(this.#monitor.topology);
+  }
+
+  roleCheckDueAt(): number {
+    return this.#isClosed ? Infinity : roleCheckDueAt(this.#monitor.topology, this.#options.roleIntervalMs);
   }
 
   close(): void {

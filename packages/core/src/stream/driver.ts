@@ -60,7 +60,7 @@ export class Driver implements SocketOwner {
       !isCongested(this.socketOf(connection)) && !stallGate.isBlocked;
     this.engine = createEngine(
       parsed,
-      { ...factsOf(resolver), mayWrite },
+      { ...factsOf(resolver), mayWrite, isReading: () => !this.#isPaused },
       scriptsOf(resolver.name),
       previous?.engine,
     );
@@ -137,6 +137,13 @@ export class Driver implements SocketOwner {
       if (isForClient(effect)) this.#effects.push(effect);
       else this.#performOnServer(effect);
     }
+  }
+
+  /** Changes the queue, unless the engine is using it. The next command may then be free to go. */
+  editQueue<Result>(edit: (engine: Engine) => Result): Result | undefined {
+    if (this.#isHandling) return undefined;
+    this.#wakeSoon();
+    return edit(this.engine);
   }
 
   /** Stops or resumes reading from the servers. */

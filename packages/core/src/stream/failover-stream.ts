@@ -6,6 +6,7 @@ import { enqueue } from '../engine/engine.ts';
 import type { ClientEffect, Event } from '../engine/events.ts';
 import type { Args, Request } from '../engine/protocol/request.ts';
 import { mayHaveRun } from '../engine/recovery/settle.ts';
+import { withdraw, withdrawFirst, type Withdrawal } from '../engine/sending/withdraw.ts';
 import { settingOf } from '../engine/session/settings.ts';
 import { isHeld, mainConnection, replicaConnection } from '../engine/state.ts';
 import type { Resolver } from '../resolver/types.ts';
@@ -120,6 +121,11 @@ class EngineStream extends SocketLike implements FailoverStream {
     return this.#countAfterLast(({ retry }) => retry !== undefined);
   }
 
+  get queued(): number {
+    this.#enqueue();
+    return this.#driver.engine.requests.held.commands;
+  }
+
   get database(): number | undefined {
     const select = settingOf(this.#driver.engine.session.settings.entries, 'select');
     return select && Number(select[1]);
@@ -205,6 +211,15 @@ class EngineStream extends SocketLike implements FailoverStream {
       this.#enqueue();
       this.#prefersMaster = false;
     });
+  }
+
+  withdraw(position: number): Withdrawal | undefined {
+    return this.#driver.editQueue((engine) => withdraw(engine, position));
+  }
+
+  withdrawAllBut(count: number): void {
+    const expired = this.queued - count;
+    if (expired > 0) this.#driver.editQueue((engine) => withdrawFirst(engine, expired));
   }
 
   override _read(): void {

@@ -92,6 +92,11 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    * read that precedes any write to them. Otherwise every read that precedes a rejected write is rejected too.
    */
   readonly comparesKeys?: boolean | undefined;
+  /**
+   * @internal For adapters. Whether a write waits while the master is silent. With `inFlight: 'resend'`, a harmless one
+   * does not. Default: `true` with `inFlight: 'reject'`.
+   */
+  readonly waitsWhileSilent?: boolean | undefined;
   /** @internal For adapters. Appended to the error for a command that is not resent, to name the library's option. */
   readonly resendHint?: string | undefined;
   /**
@@ -146,6 +151,7 @@ const adapterOptionNames = Object.keys({
   replacesUser: 0,
   isResendable: 0,
   comparesKeys: 0,
+  waitsWhileSilent: 0,
   resendHint: 0,
   previous: 0,
   blockingGraceMs: 0,

@@ -52,6 +52,12 @@ export interface FailoverStream extends Duplex, SocketMembers {
   readonly hasStartedCommands?: boolean;
   /** Like {@link unsent}, but without the commands that a server may have received, such as reads in flight. */
   readonly neverSent: number;
+  /** @internal How many of the most recently written commands are in the queue. */
+  readonly queued?: number;
+  /** @internal Keeps a queued command that has timed out from running. Position 0 is the front of the queue. */
+  withdraw?(position: number): { readonly isCancelled: boolean; readonly removed: number } | undefined;
+  /** @internal Like `withdraw()` for all queued commands but the last `count`. Each still gets a reply. */
+  withdrawAllBut?(count: number): void;
   /** The size of the commands that no server has received. */
   readonly queuedBytes: number;
   /** The size that the next command announces in its length prefixes, while it is incomplete. Otherwise 0. */

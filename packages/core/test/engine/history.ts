@@ -1,6 +1,7 @@
 import type { Connection } from '../../src/engine/connection.ts';
 import type { Effect } from '../../src/engine/events.ts';
 import { mayHaveRun } from '../../src/engine/recovery/settle.ts';
+import { withdraw, withdrawFirst } from '../../src/engine/sending/withdraw.ts';
 import { SwitchmasterError, type SwitchmasterErrorCode } from '../../src/errors.ts';
 import { commandsIn, request, resp, TestDriver, type TestOptions } from './support.ts';
 
@@ -84,6 +85,19 @@ const steps: Record<string, Step> = {
   stall: (driver, ms) => driver.stall(Number(ms)),
   /** `poll 100`: the poll was 100 ms ago, and the event loop has stalled since. */
   poll: (driver, ms) => driver.poll(ms === undefined ? undefined : driver.now - Number(ms)),
+  /** The resolver's check of the master's role is due now, and gets no reply. */
+  unchecked: (driver) => void (driver.roleCheckDueAt = driver.now),
+  /** `timeout 1`: the second command in the queue times out. */
+  timeout(driver, position = '0') {
+    withdraw(driver.engine, Number(position));
+    driver.dispatch({ type: 'wake' });
+  },
+  /** `timeouts 2`: the first two do, and the client still expects their replies. */
+  timeouts(driver, count) {
+    withdrawFirst(driver.engine, Number(count));
+    driver.dispatch({ type: 'wake' });
+  },
+  exit: (driver) => driver.dispatch({ type: 'exit' }),
   end: (driver) => driver.dispatch({ type: 'end' }),
   destroy: (driver) => driver.dispatch({ type: 'destroy' }),
   /** `set isCongested` or `set isCongested false` */

@@ -1,5 +1,5 @@
 import {
-  offlineCommands,
+  offlineQueueOf,
   optionsOf,
   sendToOfflineQueue,
   type Client,
@@ -33,7 +33,8 @@ export function afterHandshake<Result>(client: Client, command: Command, send: (
  */
 export function heldSubscriptions(client: Client): Command[] {
   if (!sendsDuringHandshake(client)) return [];
-  return offlineCommands(client)
+  return offlineQueueOf(client)
+    .toArray()
     .filter(isSubscription)
     .map(({ command }) => command);
 }

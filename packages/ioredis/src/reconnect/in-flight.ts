@@ -33,6 +33,7 @@ const possiblyRun = new WeakSet<Command>();
 
 /** ioredis keeps the queue of a lost connection through failed attempts, and emits `close` for each. */
 const settledQueues = new WeakSet<object>();
+const settledStreams = new WeakSet<object>();
 
 /**
  * Handles the commands that were in flight when a connection closed. ioredis resends those that stay in its queue.
@@ -44,6 +45,7 @@ export function settleInFlight(client: Client): void {
   const { stream, prevCommandQueue: queue } = client;
   if (!queue || settledQueues.has(queue)) return;
   settledQueues.add(queue);
+  settledStreams.add(stream);
   const { unsent = queue.length } = stream as Partial<FailoverStream>;
   for (const { command } of sentPart(queue.toArray(), unsent)) markPossiblyRun(command);
   limitResends(client);
@@ -154,6 +156,11 @@ function sentPart(items: readonly QueuedCommand[], unsent: number): readonly Que
 /** Whether a command may have taken effect on an earlier connection. */
 export function mayHaveRun(command: Command): boolean {
   return possiblyRun.has(command);
+}
+
+/** Whether a stream has closed, so that {@link mayHaveRun} covers the commands that were written to it. */
+export function hasSettled(stream: object): boolean {
+  return settledStreams.has(stream);
 }
 
 /** A subscription ends with its connection, so it is safe to resend. */

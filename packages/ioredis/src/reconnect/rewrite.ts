@@ -4,7 +4,7 @@ import {
   withRemainingTimeout,
   type BlockingTimer,
 } from '@switchmaster/core/internal';
-import type { Command } from '../internals.ts';
+import type { Client, Command } from '../internals.ts';
 import { logDecision } from './log-decision.ts';
 import { enforceTimeout } from './timeouts.ts';
 import { isInTransaction, onSettled, ping, transactionRewriter, type Rewriter } from './transactions.ts';
@@ -25,8 +25,7 @@ export function attachRewriter(
 ): void {
   if (command[wasIssued]) return;
   command[wasIssued] = true;
-  // An application's Proxy can have its own timeout.
-  enforceTimeout(receiver, command);
+  enforceTimeout(client as Client, command, receiver);
   const { name, kind, isBlocking } = commandInfo(command.name);
   if (kind === 'data' && !isBlocking && !isInTransaction(client)) return;
   let rewrite = transactionRewriter(client, command, name);

@@ -21,6 +21,8 @@ export interface Request {
   timeoutFrom: number | undefined;
   /** Set if the request was sent on an earlier connection. */
   retry: Retry | undefined;
+  /** Set if the request stands in for a command that was withdrawn. The client receives this reply. */
+  readonly localReply?: Buffer;
 }
 
 export interface Retry {

@@ -161,7 +161,8 @@ function updateScripts(engine: Engine, exchange: Exchange): void {
     noteScript(engine, request, session.transaction ? undefined : ranOn);
 }
 
-function noteScript(engine: Engine, request: Request, ranOn: string | undefined): void {
+/** Remembers the script that a request contains. `ranOn` is the server that has it now, if any. */
+export function noteScript(engine: Engine, request: Request, ranOn: string | undefined): void {
   const isKnown = recordScript(engine.scripts, {
     request,
     ranOn,

@@ -64,7 +64,8 @@ function addCommand(draft: Draft, request: Request): Exchange {
   const { engine, session } = draft;
   const { kind, name, isKnown } = request.command;
   engine.unconfirmedWrites.sent(request, session.transaction !== undefined);
-  if (request.retry?.reply) return addSubstitute(draft, request, request.retry.reply);
+  const reply = request.retry?.reply ?? request.localReply;
+  if (reply) return addSubstitute(draft, request, reply);
   if (kind === 'wait' && !session.transaction) return addClientWait(draft, request);
   if (engine.options.durable && kind !== 'invalid' && startsPassthrough(session, request))
     return addSubstitute(draft, request, unsupported(name));

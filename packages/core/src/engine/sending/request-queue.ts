@@ -117,6 +117,22 @@ export class RequestQueue {
     return this.#parsed.peek();
   }
 
+  /** The complete command at this position, if there is one. */
+  at(index: number): Request | undefined {
+    while (this.#parsed.length <= index && this.#parse());
+    return this.#parsed.at(index);
+  }
+
+  replace(index: number, request: Request): void {
+    this.bytes += request.size - (this.at(index)?.size ?? 0);
+    this.#parsed.set(index, request);
+  }
+
+  remove(index: number, length: number): void {
+    for (let at = index; at < index + length; at++) this.bytes -= this.at(at)?.size ?? 0;
+    this.#parsed.remove(index, length);
+  }
+
   shift(): Request | undefined {
     const request = this.peek() && this.#parsed.shift();
     if (request) this.bytes -= request.size;

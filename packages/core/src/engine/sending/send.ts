@@ -6,6 +6,7 @@ import { replicaConnection, type Engine, type Reads } from '../state.ts';
 import { sendCommands } from './commands.ts';
 import { awaitsSubscribers } from './publish-delay.ts';
 import { goesToReplica, isIndependent, passesWriteHold } from './routing.ts';
+import { awaitsReply, needsReply, waitForReply } from './silence.ts';
 
 /** The offsets around a batch cannot tell which of its commands a new master has, so batches are kept small. */
 const maxBatch = { commands: 1000, bytes: 1024 * 1024 } as const;
@@ -24,7 +25,8 @@ export function sendQueued(engine: Engine): void {
 
 /** Sends all requests regardless of flow control, before the connection is half-closed or the process exits. */
 export function sendAll(engine: Engine, connection: Connection): void {
-  while (acceptsCommands(engine, connection) && sendBatch(engine, connection, maxBatch.commands, undefined));
+  const take = (): Request[] => takeBatch(engine, connection, maxBatch.commands, undefined);
+  while (acceptsCommands(engine, connection) && sendBatch(engine, connection, take()));
 }
 
 function sendToMaster(engine: Engine): boolean {
@@ -32,21 +34,27 @@ function sendToMaster(engine: Engine): boolean {
   const { connection } = engine.state;
   // Later commands would block behind the WAIT anyway, so they stay queued and share the next one.
   if (connection.lastDurable?.confirmation.status === 'pending' && !isIdle(connection)) return false;
-  if (connection.confirming.wait === 'pending') return false;
+  if (connection.confirming.wait === 'pending' || awaitsReply(engine, connection)) return false;
   const replica = replicaConnection(engine);
-  if (!replica || isDrained(replica))
-    return sendBatch(engine, connection, capacityOf(engine, connection), undefined);
-  return (
-    acceptsCommands(engine, replica) &&
-    sendBatch(engine, connection, capacityOf(engine, connection), isIndependent)
-  );
+  const hasReads = replica !== undefined && !isDrained(replica);
+  if (hasReads && !acceptsCommands(engine, replica)) return false;
+  const capacity = capacityOf(engine, connection);
+  const requests = takeBatch(engine, connection, capacity, hasReads ? isIndependent : undefined);
+  if (!needsReply(engine, connection, requests)) return sendBatch(engine, connection, requests);
+  engine.requests.requeue(requests);
+  waitForReply(engine, connection);
+  return false;
 }
 
 function sendToReplica(engine: Engine, { state, barrier }: Reads): boolean {
   if (state.kind !== 'ready' || state.settings !== engine.session.settings || engine.answered < barrier)
     return false;
-  return sendBatch(engine, state.connection, capacityOf(engine, state.connection), (request) =>
-    goesToReplica(engine, request),
+  const { connection } = state;
+  const accepts = (request: Request): boolean => goesToReplica(engine, request);
+  return sendBatch(
+    engine,
+    connection,
+    takeBatch(engine, connection, capacityOf(engine, connection), accepts),
   );
 }
 
@@ -70,12 +78,12 @@ function capacityOf(engine: Engine, connection: Connection): number {
   );
 }
 
-function sendBatch(
+function takeBatch(
   engine: Engine,
   connection: Connection,
   capacity: number,
   accepts: ((request: Request) => boolean) | undefined,
-): boolean {
+): Request[] {
   const requests: Request[] = [];
   for (let bytes = 0; requests.length < capacity && bytes < maxBatch.bytes;) {
     const request = engine.requests.peek();
@@ -94,7 +102,13 @@ function sendBatch(
   }
   if (wantsConfirmation(engine, connection))
     engine.requests.requeue(requests.splice(confirmableCount(connection, requests)));
+  return requests;
+}
+
+/** Returns whether there was anything to send. */
+function sendBatch(engine: Engine, connection: Connection, requests: readonly Request[]): boolean {
   if (requests.length === 0) return false;
+  connection.silentSince = undefined;
   sendCommands(engine, connection, requests);
   if (engine.reads && connection.dial.role === 'master') orderReadsAfter(engine, engine.reads, requests);
   return true;

@@ -5,6 +5,7 @@ import { parseRequest, type Request } from '../protocol/request.ts';
 import { beginOffsetQuery, canQueryOffset } from '../sending/offset-queries.ts';
 import { endsRange, planOffsets, type OffsetRanges } from '../sending/offset-ranges.ts';
 import { awaitsSubscribers } from '../sending/publish-delay.ts';
+import { needsReply } from '../sending/silence.ts';
 import { calledScript } from '../session/script-use.ts';
 import { receivesPushes } from '../session/session.ts';
 import type { Engine } from '../state.ts';
@@ -18,7 +19,8 @@ export function sendOnShortPath(engine: Engine, connection: Connection): boolean
   if (!source || source.length > maxBatchBytes || !isAvailable(engine, connection)) return false;
   const server = connection.peer?.server ?? '';
   const requests = parseIfSimple(engine, server, source);
-  if (!requests || !engine.facts.mayWrite(connection)) return false;
+  if (!requests || needsReply(engine, connection, requests) || !engine.facts.mayWrite(connection))
+    return false;
   const { length: commands } = requests;
   const batch = { server, sentAt: engine.now, yielded: undefined };
   const hasWrite = requests.some(isWrite);

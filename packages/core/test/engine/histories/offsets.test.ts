@@ -54,6 +54,8 @@ test.each<[title: string, options: TestOptions, history: string]>([
     pass 1000
     client: INCR a
       to A: INFO, INCR a, INFO
+    A: info(3)|:3|info(4)
+      to client: :3
     pass 9000
     client: INCR a
       to A: INCR a`,

@@ -1,0 +1,161 @@
+import type { FailoverStream } from '@switchmaster/core';
+import { clientsForLevel } from '@switchmaster/test-support/test-level';
+import { eventually } from '@switchmaster/testing';
+import type { Redis, RedisOptions } from 'ioredis';
+import { describe, expect, test } from 'vitest';
+import { createRedis } from '../src/index.ts';
+import { offlineQueueOf, type Client } from '../src/internals.ts';
+import { libraries } from './harness.ts';
+import { controlFailover, resolverOf, startTestCluster, track } from './support.ts';
+
+const timedOut = 'Command timed out';
+
+/** The code of an error, or else its message. */
+const textOf = (error: Error): string => (error as { code?: string }).code ?? error.message;
+const outcomeOf = (reply: Promise<unknown>): Promise<unknown> => reply.catch(textOf);
+const errorsOf = (results: [Error | null, unknown][] | null): unknown =>
+  results?.map(([error, value]) => (error ? textOf(error) : value));
+const streamOf = (redis: Redis): FailoverStream => redis.stream as unknown as FailoverStream;
+
+describe.each(clientsForLevel(libraries))('%s', (_, client) => {
+  async function start(options: RedisOptions = {}) {
+    const cluster = await startTestCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client, ...(options as object) }));
+    await redis.ping();
+    /** Gives the commands that `issue` sends a short timeout. The others have none, for a busy machine. */
+    const withTimeout = <Result>(issue: () => Result): Result => {
+      redis.options.commandTimeout = 50;
+      const result = issue();
+      delete redis.options.commandTimeout;
+      return result;
+    };
+    return { cluster, master: await cluster.master(), control, redis, withTimeout };
+  }
+
+  describe('a command that times out in a hold', () => {
+    test('never runs, is freed, and leaves the other replies in their order', async () => {
+      const { master, control, redis, withTimeout } = await start();
+      control.hold();
+      const first = redis.rpush('list', 'first');
+      const expired = withTimeout(() => [
+        outcomeOf(redis.rpush('list', 'x'.repeat(100_000))),
+        redis.pipeline().rpush('list', 'a').rpush('list', 'b').exec().then(errorsOf),
+        outcomeOf(redis.multi().rpush('list', 'c').rpush('list', 'd').exec()),
+        outcomeOf(redis.blpop('list', 0)),
+      ]);
+      const last = redis.rpush('list', 'last');
+      expect(await Promise.all(expired)).toEqual([timedOut, [timedOut, timedOut], timedOut, timedOut]);
+      expect([redis.commandQueue.length, streamOf(redis).pending]).toEqual([2, 2]);
+      expect(streamOf(redis).queuedBytes).toBeLessThan(100);
+      control.release();
+      expect(await Promise.all([first, last])).toEqual([1, 2]);
+      expect(await master.command('LRANGE', 'list', 0, -1)).toEqual(['first', 'last']);
+    });
+
+    test('aborts a transaction that has begun', async () => {
+      const { master, control, redis, withTimeout } = await start();
+      await redis.multi({ pipeline: false });
+      await redis.incr('a');
+      control.hold();
+      expect(await withTimeout(() => outcomeOf(redis.incr('b')))).toBe(timedOut);
+      const executed = redis.exec();
+      control.release();
+      await expect(executed).rejects.toThrow('EXECABORT');
+      expect([await redis.incr('c'), await master.command('KEYS', '*')]).toEqual([1, ['c']]);
+    });
+
+    test('ends the WATCH of its transaction', async () => {
+      const { master, control, redis, withTimeout } = await start();
+      await redis.watch('a');
+      control.hold();
+      expect(await withTimeout(() => outcomeOf(redis.multi().incr('a').exec()))).toBe(timedOut);
+      control.release();
+      await redis.ping();
+      expect(await master.command('INCR', 'a')).toBe(1);
+      expect(await redis.multi().incr('a').exec()).toEqual([[null, 2]]);
+    });
+
+    test('does not take the source of its script with it', async () => {
+      const { control, redis, withTimeout } = await start();
+      redis.defineCommand('count', { numberOfKeys: 1, lua: `return redis.call('INCR', KEYS[1]) -- ${_}` });
+      const count = (): Promise<unknown> =>
+        redis
+          .pipeline([['count', 'a']])
+          .exec()
+          .then(errorsOf);
+      control.hold();
+      expect(await withTimeout(count)).toEqual([timedOut]);
+      control.release();
+      expect(await count()).toEqual([1]);
+    });
+
+    test('leaves a reply for `socketTimeout` to see', async () => {
+      const { master, control, redis, withTimeout } = await start({ socketTimeout: 60_000 });
+      control.hold();
+      expect(await withTimeout(() => outcomeOf(redis.incr('a')))).toBe(timedOut);
+      control.release();
+      await eventually(() => expect(Reflect.get(redis, 'socketTimeoutTimer')).toBeUndefined());
+      expect([await redis.incr('b'), await master.command('KEYS', '*')]).toEqual([1, ['b']]);
+    });
+
+    test('lets the rest of its pipeline be resent after a lost connection', async () => {
+      const { master, control, redis, withTimeout } = await start();
+      control.hold();
+      await withTimeout(() => redis.pipeline().select(0).incr('a').exec());
+      const later = redis.incr('b');
+      streamOf(redis).destroy();
+      control.release();
+      expect([await later, await master.command('KEYS', '*')]).toEqual([1, ['b']]);
+    });
+  });
+
+  test('a write in flight stays in doubt if a pipeline behind it has timed out', async () => {
+    const { cluster, master, control, redis, withTimeout } = await start();
+    await cluster.freeze(master);
+    const inFlight = outcomeOf(redis.incr('a'));
+    await eventually(() => expect(streamOf(redis).unsent).toBe(0));
+    control.hold();
+    await withTimeout(() => redis.pipeline().incr('b').select(0).exec());
+    streamOf(redis).destroy();
+    control.release();
+    await cluster.thaw(master);
+    expect(await inFlight).toBe('IN_DOUBT');
+  });
+
+  test('a command that times out in the offline queue is freed, and is not in doubt', async () => {
+    const { master, control, redis, withTimeout } = await start();
+    control.hold();
+    const written = withTimeout(() => outcomeOf(redis.incr('written')));
+    streamOf(redis).destroy();
+    await eventually(() => expect(redis.status).not.toBe('ready'));
+    const first = redis.incr('a');
+    const expired = withTimeout(() => [
+      outcomeOf(redis.incr('b')),
+      redis.pipeline().incr('c').incr('d').exec().then(errorsOf),
+      outcomeOf(redis.multi().incr('e').exec()),
+    ]);
+    expect(await Promise.all([written, ...expired])).toEqual([
+      timedOut,
+      timedOut,
+      [timedOut, timedOut],
+      timedOut,
+    ]);
+    expect(offlineQueueOf(redis as unknown as Client).length).toBe(1);
+    control.release();
+    expect([await first, await master.command('KEYS', '*')]).toEqual([1, ['a']]);
+  });
+
+  test('while the master is silent, only the write in flight is in doubt and runs', async () => {
+    const { cluster, master, redis, withTimeout } = await start();
+    await cluster.freeze(master);
+    let inDoubt = 0;
+    await eventually(async () => {
+      const outcome = await withTimeout(() => outcomeOf(redis.incr('counter')));
+      if (outcome === 'IN_DOUBT') inDoubt++;
+      expect(outcome).toBe(timedOut);
+    });
+    await cluster.thaw(master);
+    expect(await redis.incr('counter')).toBe(inDoubt + 1);
+  });
+});
