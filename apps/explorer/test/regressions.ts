@@ -103,6 +103,10 @@ export const regressions: readonly Scenario[] = [
     split: 'middle',
     warned: true,
   }),
+  // Writes wait for a silent master, and time out there or in a hold.
+  scenario('ioredis', 'RPUSH log #^RPUSH log #', 'longHang', { inFlight: 'harmless', timeoutMs: 200 }),
+  scenario('ioredis', 'WATCH log;MULTI,RPUSH log #,EXEC;RPUSH log #', 'longHold', { timeoutMs: 80 }),
+  scenario('node-redis', 'GET none~RPUSH log #', 'drop', { lateRoleCheck: true }),
   // A busy server refuses to restore the connection.
   scenario('ioredis', 'SELECT 1', 'sudden busy'),
   scenario('stream', 'CLIENT SETNAME me', 'sudden busy'),

@@ -13,7 +13,7 @@ export const create: ClientFactory = ({ resolver, options }, transcript) => {
   const redis = createRedis(resolver.asResolver, {
     ...commonOptions(options),
     protocol: options.resp3 ? 3 : 2,
-    autoResendUnfulfilledCommands: options.inFlight === 'resend',
+    ...(options.inFlight !== 'harmless' && { autoResendUnfulfilledCommands: options.inFlight === 'resend' }),
     ...(options.timeoutMs && { commandTimeout: options.timeoutMs }),
     retryStrategy: () => 50,
   });

@@ -6,7 +6,7 @@ export const create: ClientFactory = ({ resolver, options }, transcript) => {
   const { inFlight, reconnect, timeoutMs, halfWrites } = options;
   const stream = createAdapterStream(resolver.asResolver, {
     ...commonOptions(options),
-    inFlight,
+    inFlight: inFlight === 'harmless' ? 'reject' : inFlight,
     reconnect,
     masterTimeoutMs: timeoutMs,
     // `inFlight: 'close'` stands for the proxy, which does not share its credentials.

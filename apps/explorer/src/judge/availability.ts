@@ -120,7 +120,10 @@ function mayFail(outcome: Outcome, call: Call): boolean {
   if (outcome.wasDestroyed(answer.step) || exempt.closedResolver(outcome, answer.step)) return true;
   if (mayFailAnywhere.some(applies)) return true;
   if (outcome.hasTimedOut(answer))
-    return sentAt.now < facts.faultsEndedAt + recoveryMs || applies(exempt.blockedConnection);
+    return (
+      sentAt.now < facts.faultsEndedAt + recoveryMs ||
+      [exempt.blockedConnection, exempt.oversizedReply].some(applies)
+    );
   // A transaction fails as a whole.
   const earlier = outcome.transactionOf(call).filter((one) => outcome.before(call).includes(one));
   if (earlier.some((one) => ownErrorOf(one.answer?.reply))) return true;

@@ -115,7 +115,10 @@ export class Outcome {
   }
 
   mayBeResent(call: Call): boolean {
-    return this.scenario.options.inFlight === 'resend' && this.mayBeInDoubt(call);
+    const { inFlight } = this.scenario.options;
+    // No other command of a program with a side effect is harmless to resend.
+    const isResent = inFlight === 'resend' || (inFlight === 'harmless' && call.command.name === 'PUBLISH');
+    return isResent && this.mayBeInDoubt(call);
   }
 
   /** Whether a fault had affected one of the client's connections to a master by `step`. */

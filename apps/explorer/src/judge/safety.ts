@@ -42,6 +42,31 @@ const doubtsAreReal: Rule = (outcome) => {
   return blame(outcome.calls.find(isNeedless), (name) => `${name} was never sent, but its error is IN_DOUBT`);
 };
 
+/** ioredis' own error for a timeout says that a write has not run, and `IN_DOUBT` that it was sent. */
+const timeoutsAreHonest: Rule = (outcome) => {
+  for (const call of outcome.calls) {
+    const { answer, command } = call;
+    const error = errorOf(answer?.reply) ?? '';
+    if (!answer || command.tag === undefined || !error.endsWith('Command timed out')) continue;
+    const [first] = outcome.attemptsOf(call);
+    if (first && first.step > answer.step) return blame(call, (name) => `${name} was sent after its timeout`);
+    const isPlain = error.includes('Error: ');
+    if (
+      outcome.transactionOf(call).length > 0 &&
+      outcome.endOfTransaction(call)?.answer?.reply !== answer.reply
+    )
+      continue;
+    if (isPlain && command.name !== 'PUBLISH' && outcome.timesRun(call) > 0)
+      return blame(call, (name) => `${name} ran, but its timeout is not IN_DOUBT`);
+    if (
+      !isPlain &&
+      [call, ...outcome.transactionOf(call)].every((one) => outcome.attemptsOf(one).length === 0)
+    )
+      return blame(call, (name) => `${name} was never sent, but its timeout is IN_DOUBT`);
+  }
+  return undefined;
+};
+
 const readsKeepTheirPlace: Rule = (outcome) => {
   const { calls } = outcome;
   const seesLater = ({ result }: Call, at: number): boolean => {
@@ -102,6 +127,7 @@ export const safetyRules: readonly Rule[] = [
   writesGoToMasters,
   errorsAreHonest,
   doubtsAreReal,
+  timeoutsAreHonest,
   readsKeepTheirPlace,
   closesAfterLoss,
   itemsAreAccountedFor,

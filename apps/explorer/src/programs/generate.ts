@@ -26,6 +26,12 @@ const seedsPerProgram = 2;
 /** Some are shorter than the engine's pauses between attempts, which are 20 and 100 ms. */
 const timeoutsMs = [10, 80, 80, 200, 1000];
 
+const policies: Readonly<Record<ClientName, readonly Options['inFlight'][]>> = {
+  stream: ['reject', 'reject', 'resend', 'close'],
+  ioredis: ['harmless', 'harmless', 'reject', 'resend'],
+  'node-redis': ['reject', 'resend'],
+};
+
 /** The same seed and selection always give the same scenario. */
 export function generate(seed: number, selection: Selection): Scenario {
   const shared = new Random(Math.floor(seed / seedsPerProgram));
@@ -68,11 +74,8 @@ function isRelevant(fault: string, program: string, options: Options): boolean {
 
 function optionsFor(client: ClientName, random: Random, seed: number): Options {
   const isRaw = client === 'stream';
-  const policies = isRaw
-    ? (['reject', 'reject', 'resend', 'close'] as const)
-    : (['reject', 'resend'] as const);
   return {
-    inFlight: random.pick(policies),
+    inFlight: random.pick(policies[client]),
     order: random.pick(['server first', 'replies first', seed] as const),
     split: random.pick([
       undefined,
@@ -89,7 +92,7 @@ function optionsFor(client: ClientName, random: Random, seed: number): Options {
       random,
     ),
     ...flagsFrom(isRaw ? { reconnect: 0.75, halfWrites: 0.1 } : { pipelines: 0.3 }, random),
-    ...flagsFrom({ awaitsAnnouncement: 0.67 }, random),
+    ...flagsFrom({ awaitsAnnouncement: 0.67, lateRoleCheck: 0.2 }, random),
   };
 }
 

@@ -9,6 +9,7 @@ export type ClientName = (typeof clientNames)[number];
  * - `warned`: a sentinel has announced a failover.
  * - `awaitsAnnouncement`: traffic moves a second after the promotion, as by default. Otherwise it moves early.
  * - `hasStalled`: the process has had an event-loop stall.
+ * - `lateRoleCheck`: the resolver's check of the master's role is always overdue, so writes often wait for a `PING`.
  * - `noAcks`: no replica confirms a write.
  * - `slowReplica`: the replica that serves reads is behind, but by less than `afterWriteMs`.
  */
@@ -23,6 +24,7 @@ export type Flag =
   | 'warned'
   | 'awaitsAnnouncement'
   | 'hasStalled'
+  | 'lateRoleCheck'
   | 'noAcks'
   | 'slowReplica';
 
@@ -33,7 +35,8 @@ export const shutdowns = ['close', 'destroy', 'resolver'] as const;
 export type Shutdown = (typeof shutdowns)[number];
 
 export interface Options extends Flags {
-  readonly inFlight: 'reject' | 'resend' | 'close';
+  /** `harmless` is the default of ioredis, and `close` the policy of the proxy. */
+  readonly inFlight: 'reject' | 'harmless' | 'resend' | 'close';
   /** Which of several possible steps comes next. A number seeds a random choice. */
   readonly order: 'server first' | 'replies first' | number;
   /** Where each message is cut in two. `merge` delivers all waiting messages at once, and `overlap` each with the

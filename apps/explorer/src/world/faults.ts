@@ -167,6 +167,7 @@ export const faults: Readonly<Record<string, readonly Phase[]>> = {
   crash: [fail('crashed'), together(promoteLagging, moveAfterOutage)],
   luckyCrash: [fail('crashed'), together(promote, moveAfterOutage)],
   hang: [fail('hung'), together(promoteLagging, moveAfterOutage)],
+  longHang: [fail('hung'), allow(300), allow(1000), together(promoteLagging, moveAfterOutage)],
   slowReplies: [slowReplies],
   paused: [pause],
   oom: [configure('maxmemory 1'), configure('maxmemory 0')],

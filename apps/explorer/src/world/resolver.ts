@@ -46,6 +46,8 @@ export class ScriptedResolver {
   lacksReplicas = false;
   /** Until this time, a replica has to confirm each write. */
   confirmUntil: number = -Infinity;
+  /** When the next check of the master's role is due. */
+  roleCheckDueAt: number = Infinity;
   /** How many connection attempts a crashed master has refused. */
   refusedDials = 0;
   readonly #open: (role: ConnectOptions['role']) => Connection;
@@ -240,6 +242,7 @@ export class ScriptedResolver {
           ...defaultInternals,
           safeUntil: () => performance.timeOrigin + this.#safeUntil,
           confirmUntil: () => performance.timeOrigin + this.confirmUntil,
+          roleCheckDueAt: () => performance.timeOrigin + this.roleCheckDueAt,
           allowsReads: () => this.#allowsReads,
         };
       },

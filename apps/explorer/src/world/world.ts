@@ -55,6 +55,7 @@ export class World {
     this.resolver = new ScriptedResolver(this.master, (role) => this.open(role));
     expectPromotionUntil(options.warned ? Infinity : -Infinity);
     setLastStall(options.hasStalled ? Infinity : -Infinity);
+    if (options.lateRoleCheck) this.resolver.roleCheckDueAt = -Infinity;
   }
 
   /** Whether the client has a socket, or waits for one. */
