@@ -33,19 +33,26 @@ const faults = [
   scenario('S1', [{ outage: 3000 }, { outage: 2000 }, { outage: 4000 }]),
   scenario('S2', [{ outage: null }, { outage: null }, { outage: 7 }]),
   scenario('S3', [{ outage: 50, lost: 1000, rejected: 0 }]),
+  scenario('S21', [{ outage: 2000, rejected: 25 }]),
   scenario('S15', [{ lost: 0 }]),
 ];
 const results: Results = { startedAt: '2026-12-01T00:00', command: '', machine: '', sections: { faults } };
 
 test('reports a median only if most runs have a value', () => {
-  expect(faults.map((result) => medianOf(result, 'ioredis6', 'outage'))).toEqual([3000, null, 50, null]);
+  expect(faults.map((result) => medianOf(result, 'ioredis6', 'outage'))).toEqual([
+    3000,
+    null,
+    50,
+    2000,
+    null,
+  ]);
   expect(medianOf(faults[0], 'haproxy', 'outage')).toBeUndefined();
 });
 
 test('replaces only the tables that were measured', () => {
   const marked = (name: string): string => `<!-- benchmark:${name} -->\n\nold\n\n<!-- /benchmark -->`;
   const page = withTables(`${marked('production')}\n${marked('failovers')}\n`, tablesOf(results));
-  expect(page).toContain('| ioredis | 50 ms, 1,000 lost | 3,000 ms | never recovers |');
+  expect(page).toContain('| ioredis | 50 ms, 1,000 lost | 3,000 ms | never recovers | 25 |');
   expect(page.match(/old/g)).toHaveLength(1);
   expect(page).toContain(marked('production'));
 });

@@ -109,7 +109,7 @@ export const cacheRows: Readonly<Record<string, string>> = {
 };
 
 const publishedFaults: readonly FaultStep[] = [
-  ...Object.entries({ S3: 3, S1: 3, S2: 3, S15: 1 }).map(([id, runs]) =>
+  ...Object.entries({ S3: 3, S1: 3, S2: 3, S21: 3, S15: 1 }).map(([id, runs]) =>
     step('faults', id, failoverRows, runs),
   ),
   step('coordinated', 'S19', headlineRows, 5),

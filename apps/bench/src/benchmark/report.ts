@@ -68,8 +68,12 @@ export function tablesOf(results: Results, page: string = ''): Record<string, st
     service: from(['service'], serviceTable),
     machines: machineLines(results, page),
     pubsub: from(['pubsub'], pubSubTable),
-    failovers: from(['S15', 'S3', 'S1', 'S2'], (bulk, ...faults) =>
-      table(failoverRows, { ...byFault(faults, impact), 'planned, 5,000 in flight': losses(bulk) }),
+    failovers: from(['S15', 'S21', 'S3', 'S1', 'S2'], (bulk, counters, ...faults) =>
+      table(failoverRows, {
+        ...byFault(faults, impact),
+        'hang, rejected `INCR`s': rejections(counters),
+        'planned, 5,000 in flight': losses(bulk),
+      }),
     ),
     lag: from(
       lagsMs.map((lagMs) => `lag-${lagMs}`),
@@ -189,6 +193,11 @@ function impact(result: ScenarioResult, format = formatMs): Cell {
     const names = ms === null ? ['lost', 'rejected'] : undefined;
     return [ms === null ? 'never recovers' : format(ms), ...lossesOf(result, client, names)].join(', ');
   };
+}
+
+function rejections(result: ScenarioResult): Cell {
+  return (client) =>
+    medianOf(result, client, 'outage') === null ? 'never recovers' : show(result, client, 'rejected');
 }
 
 function losses(result: ScenarioResult): Cell {

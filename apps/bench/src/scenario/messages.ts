@@ -10,6 +10,8 @@ export const loadProfiles = {
   moderate: { perSecond: 500, maxPending: 50 },
   /** As fast as possible. */
   bulk: { perSecond: 1_000_000, maxPending: 5000 },
+  /** `INCR`, which cannot be resent harmlessly, without waiting for replies. */
+  counters: { perSecond: 100, maxPending: 100_000 },
   reads: { perSecond: 100, maxPending: 1 },
 } as const;
 

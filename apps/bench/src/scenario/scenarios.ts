@@ -142,6 +142,13 @@ export const scenarios: readonly Scenario[] = [
     maxMs: 4500,
   },
   {
+    ...frozen,
+    id: 'S21',
+    title: 'frozen master under INCR',
+    action: 'SIGSTOP, 100 INCRs per second',
+    mode: 'counters',
+  },
+  {
     ...killed,
     id: 'S16',
     title: 'replica reads without a master',

@@ -9,6 +9,7 @@ import type { Client } from '../clients/types.ts';
 import { sendEvent, serveCalls } from '../util/remote.ts';
 import {
   loadProfiles,
+  type Mode,
   type Progress,
   type TimedEvent,
   type WriterConfig,
@@ -51,7 +52,7 @@ async function connect(options: WriterConfig): Promise<void> {
 
 async function set(key: string, value: string): Promise<void> {
   try {
-    await (config.mode === 'reads' ? client.get(key) : client.set(key, value));
+    await call(key, value);
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     errors[message] = (errors[message] ?? 0) + 1;
@@ -59,6 +60,12 @@ async function set(key: string, value: string): Promise<void> {
   }
   if (awaitsFirstAck) send({ kind: 'first-ack', at: now() });
   awaitsFirstAck = false;
+}
+
+function call(key: string, value: string): Promise<unknown> {
+  if (config.mode === 'reads') return client.get(key);
+  if (config.mode !== 'counters') return client.set(key, value);
+  return client.incr?.(key) ?? Promise.reject(new Error('This client has no INCR.'));
 }
 
 function write(): void {
@@ -73,9 +80,13 @@ async function stop(master: Address): Promise<WriterResult> {
   const maxStallMs = delay.max / 1e6;
   using connection = await connectRedis({ ...master, timeoutMs: 10_000 });
   const onMaster: ReadMany = async (keys) => (await connection.command('MGET', ...keys)) as (string | null)[];
-  // A read scenario has no writes to verify.
-  const readBack: ReadMany = async (keys) => keys.map((key) => key.slice(name.length + 1));
-  const { acks, ...stats } = await writer.check(mode === 'reads' ? readBack : (client.readBack ?? onMaster));
+  const expected = (key = ''): string => key.slice(name.length + 1);
+  const readBack: Partial<Record<Mode, ReadMany>> = {
+    // A read scenario has no writes to verify.
+    reads: async (keys) => keys.map(expected),
+    counters: async (keys) => (await onMaster(keys)).map((count, at) => count && expected(keys[at])),
+  };
+  const { acks, ...stats } = await writer.check(readBack[mode] ?? client.readBack ?? onMaster);
   return {
     ...stats,
     errors,
