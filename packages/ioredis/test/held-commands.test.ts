@@ -1,8 +1,10 @@
 import type { FailoverStream } from '@switchmaster/core';
+import { onRejection, releaseHeldBytes, reserveHeldBytes } from '@switchmaster/core/internal';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { eventually } from '@switchmaster/testing';
 import type { Redis, RedisOptions } from 'ioredis';
-import { describe, expect, test } from 'vitest';
+import { getHeapStatistics } from 'node:v8';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
 import { offlineQueueOf, type Client } from '../src/internals.ts';
 import { libraries } from './harness.ts';
@@ -16,6 +18,13 @@ const outcomeOf = (reply: Promise<unknown>): Promise<unknown> => reply.catch(tex
 const errorsOf = (results: [Error | null, unknown][] | null): unknown =>
   results?.map(([error, value]) => (error ? textOf(error) : value));
 const streamOf = (redis: Redis): FailoverStream => redis.stream as unknown as FailoverStream;
+
+/** Leaves room for one more reservation. */
+function almostFillLimit(): void {
+  const bytes = getHeapStatistics().heap_size_limit / 4 - 1;
+  expect(reserveHeldBytes(bytes)).toBe(true);
+  onTestFinished(() => releaseHeldBytes(bytes));
+}
 
 describe.each(clientsForLevel(libraries))('%s', (_, client) => {
   async function start(options: RedisOptions = {}) {
@@ -157,5 +166,45 @@ describe.each(clientsForLevel(libraries))('%s', (_, client) => {
     });
     await cluster.thaw(master);
     expect(await redis.incr('counter')).toBe(inDoubt + 1);
+  });
+
+  describe('the limit of a hold', () => {
+    test('refuses commands, pipelines and transactions at once, until the queued ones have settled', async () => {
+      const { master, control, redis } = await start();
+      const codes: string[] = [];
+      onRejection(control.resolver, (code) => codes.push(code));
+      almostFillLimit();
+      for (const round of [1, 2]) {
+        control.hold();
+        const accepted = redis.pipeline().incr('a').incr('a').exec().then(errorsOf);
+        expect([
+          await outcomeOf(redis.incr('b')),
+          await redis.pipeline().incr('c').incr('d').exec().then(errorsOf),
+          await outcomeOf(redis.multi().incr('e').exec()),
+        ]).toEqual(['HOLD_LIMIT', ['HOLD_LIMIT', 'HOLD_LIMIT'], 'HOLD_LIMIT']);
+        control.release();
+        expect(await accepted).toEqual([2 * round - 1, 2 * round]);
+      }
+      expect(await master.command('KEYS', '*')).toEqual(['a']);
+      expect(codes).toEqual(Array(12).fill('HOLD_LIMIT'));
+    });
+
+    test('lets a transaction finish, and the client quit', async () => {
+      const { control, redis } = await start();
+      await redis.watch('a');
+      almostFillLimit();
+      control.hold();
+      const replies = [redis.get('a'), redis.multi().incr('a').exec().then(errorsOf), redis.quit()];
+      control.release();
+      expect(await Promise.all(replies)).toEqual([null, [1], 'OK']);
+    });
+
+    test('does not apply while nothing is held, also before the first connection', async () => {
+      const { redis } = await start();
+      almostFillLimit();
+      const connecting = track(redis.duplicate());
+      const replies = [redis, redis, connecting, connecting].map((one, at) => one.incr(`${at}`));
+      expect(await Promise.all(replies)).toEqual([1, 1, 1, 1]);
+    });
   });
 });

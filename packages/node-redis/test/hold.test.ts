@@ -1,4 +1,6 @@
+import { getHeapStatistics } from 'node:v8';
 import { createResolver, type Resolver } from '@switchmaster/core';
+import { onRejection, releaseHeldBytes, reserveHeldBytes } from '@switchmaster/core/internal';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -37,6 +39,30 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     await cluster.masterAfter(old);
     return await result;
   }
+
+  test('at the limit of a hold, calls are refused at once, until the queued ones have settled', async () => {
+    const client = await connect();
+    const bytes = getHeapStatistics().heap_size_limit / 4 - 1;
+    reserveHeldBytes(bytes);
+    onTestFinished(() => releaseHeldBytes(bytes));
+    const codeOf = (error: unknown): unknown => (error as { code?: string }).code;
+    const codes: string[] = [];
+    onTestFinished(onRejection(resolver, (code) => codes.push(code)));
+    const outcomes = await duringHold(async () => {
+      const accepted = client.incr('limited');
+      const batch = () => client.multi().incr('limited').incr('limited');
+      const refused = [client.incr('limited'), batch().exec(), batch().execAsPipeline()];
+      return [
+        await Promise.all(refused.map((one) => one.catch(codeOf))),
+        resolver.topology.phase,
+        await accepted,
+      ];
+    });
+    expect(outcomes).toEqual([['HOLD_LIMIT', 'HOLD_LIMIT', 'HOLD_LIMIT'], 'holding', 1]);
+    expect(codes).toHaveLength(3);
+    expect(await Promise.all([client.incr('limited'), client.incr('limited')])).toEqual([2, 3]);
+    expect(reserveHeldBytes(0)).toBe(true);
+  });
 
   test('close() resolves if the last held command is aborted', async () => {
     const client = await connect();

@@ -1,9 +1,10 @@
 import { isInDoubt } from '../commands/retry-in-doubt.ts';
 import { shared } from '../cross-copy.ts';
+import { isSwitchmasterError } from '../errors.ts';
 import type { Resolver } from './types.ts';
 
 /** The errors of commands that `@switchmaster/telemetry` counts. */
-export const rejectionCodes = ['IN_DOUBT', 'NOREPLICAS'] as const;
+export const rejectionCodes = ['IN_DOUBT', 'NOREPLICAS', 'HOLD_LIMIT'] as const;
 
 export type RejectionCode = (typeof rejectionCodes)[number];
 
@@ -28,5 +29,6 @@ export function reportRejection(resolver: Resolver | undefined, error: unknown):
 
 function rejectionCodeOf(error: unknown): RejectionCode | undefined {
   if (isInDoubt(error)) return 'IN_DOUBT';
+  if (isSwitchmasterError(error) && error.code === 'HOLD_LIMIT') return error.code;
   return error instanceof Error && /\bNOREPLICAS\b/.test(error.message) ? 'NOREPLICAS' : undefined;
 }

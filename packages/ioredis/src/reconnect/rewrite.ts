@@ -38,6 +38,10 @@ export function attachRewriter(
   command.toWritable = (connection) => rewrite(connection) ?? toWritable(connection);
 }
 
+export function wasIssuedBefore(command: Command): boolean {
+  return wasIssued in command;
+}
+
 function startTimer(client: object, command: Command): BlockingTimer {
   const order = blockingOrders.get(client) ?? new BlockingOrder();
   blockingOrders.set(client, order);

@@ -1,5 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
-import { commandInfo } from '@switchmaster/core/internal';
+import { commandInfo, isDroppedOnTimeout } from '@switchmaster/core/internal';
 import type { Client, Command } from '../internals.ts';
 import { reportOnce } from '../rejections.ts';
 import { recordOrder, removeFromOfflineQueue, withdrawFromStream } from './expired.ts';
@@ -24,9 +24,6 @@ interface Owner {
 
 const timeoutMessage = 'Command timed out';
 
-/** A command such as `SUBSCRIBE` or `QUIT` is still sent, because it only sets the state that the application wants. */
-const droppedKinds: ReadonlySet<string> = new Set(['data', 'script', 'scan', 'wait']);
-
 /** The commands that were withdrawn together with the `MULTI` of their transaction. */
 const withdrawn = new WeakSet<Command>();
 
@@ -44,7 +41,7 @@ export function enforceTimeout(client: Client, command: Command, owner: Owner): 
   const transaction =
     command.inTransaction || kind === 'exec' ? transactionDeadline(owner, command) : undefined;
   const deadline = transaction ?? { hasExpired: false };
-  const isDropped = transaction !== undefined || droppedKinds.has(kind);
+  const isDropped = transaction !== undefined || isDroppedOnTimeout(kind);
   const [reject, toWritable] = [command.reject.bind(command), command.toWritable.bind(command)];
   let stream: object | undefined;
   recordOrder(command);

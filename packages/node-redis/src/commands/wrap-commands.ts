@@ -12,10 +12,13 @@ import {
   type SentPipeline,
 } from './calls.ts';
 import type { ConnectionState } from './connection-state.ts';
+import type { HoldLimit } from './hold-limit.ts';
 import type { QueueLimit } from './queue-limit.ts';
 import type { Resender } from './resender.ts';
 
 export interface CommandObserver {
+  /** Set while a new command would wait because of a hold. */
+  readonly holdLimit: HoldLimit | undefined;
   onCommand(args: Args): void;
   onPipeline(replies: Promise<unknown>): void;
 }
@@ -38,17 +41,20 @@ export function wrapCommands(
         sendCommand.call(this, guard ? guard.prepare(current) : current, options);
       observer.onCommand(args);
       const call = new CommandCall(args, send, isInTransaction, options?.abortSignal);
-      const reply = limit.run(1, () => resender.run(call));
+      const run = (): Promise<unknown> => resender.run(call);
+      const reply = limit.run(1, observer.holdLimit?.guard([{ args }], run) ?? run);
       return guard ? guard.finish(reply) : reply;
     },
   });
   wrapBatches(client, (kind, commands, send) => {
     for (const { args } of commands) observer.onCommand(args);
+    const runLimited = (length: number, run: () => Promise<unknown>): Promise<unknown> =>
+      limit.run(length, observer.holdLimit?.guard(commands, run) ?? run);
     if (kind === 'multi')
-      return limit.run(commands.length + 2, () =>
+      return runLimited(commands.length + 2, () =>
         runTransaction(client, resender, state, () => send(commands)),
       );
-    const run = (call: Call): Promise<unknown> => limit.run(commands.length, () => resender.run(call));
+    const run = (call: Call): Promise<unknown> => runLimited(commands.length, () => resender.run(call));
     return runPipeline(run, state, commands, (current) => {
       const [replies, parts] = capturePromises(client, () => send(current));
       observer.onPipeline(replies);

@@ -1,6 +1,7 @@
 import type { FailoverStream, HeldCommands } from '@switchmaster/core';
 import type { Args } from '../commands/calls.ts';
 import { ConnectionState } from '../commands/connection-state.ts';
+import { HoldLimit } from '../commands/hold-limit.ts';
 import { QueueLimit } from '../commands/queue-limit.ts';
 import { Resender, type ResendOptions } from '../commands/resender.ts';
 import { wrapCommands, type CommandObserver } from '../commands/wrap-commands.ts';
@@ -11,6 +12,8 @@ import { SocketBridge, type BridgeListener } from './bridge.ts';
 
 interface LinkOptions extends ResendOptions {
   readonly commandsQueueMaxLength: number | undefined;
+  /** Whether the resolver holds traffic. */
+  readonly isHolding: () => boolean;
 }
 
 const links = new WeakMap<Client, ClientLink>();
@@ -30,6 +33,8 @@ export class ClientLink implements BridgeListener, CommandObserver {
   lastStream: FailoverStream | undefined;
   readonly #client: Client;
   readonly #isRef: () => boolean;
+  readonly #isHolding: () => boolean;
+  readonly #holdLimit: HoldLimit;
   #bridge: SocketBridge | undefined;
   #isPaused = false;
   #hasConnectedSinceReset = false;
@@ -41,6 +46,7 @@ export class ClientLink implements BridgeListener, CommandObserver {
   constructor(client: Client, options: LinkOptions, isRef: () => boolean) {
     this.#client = selfOf(client);
     this.#isRef = isRef;
+    this.#isHolding = options.isHolding;
     links.set(this.#client, this);
     ownEvents(client)
       .on('connect', () => this.#attach())
@@ -48,6 +54,7 @@ export class ClientLink implements BridgeListener, CommandObserver {
       .on('ready', () => this.state.scheduleExpiry());
     this.state = new ConnectionState(this.#client, options.library, () => this.#reportMove());
     this.resender = new Resender(this.#client, options);
+    this.#holdLimit = new HoldLimit(this.#client, this.state, options.onRejected);
     wrapQueueReset(client, (reset, error) => this.#resetQueue(reset, error));
     wrapCommands(client, this.resender, this.state, new QueueLimit(options.commandsQueueMaxLength), this);
     if (client.isOpen) this.#attach();
@@ -63,6 +70,12 @@ export class ClientLink implements BridgeListener, CommandObserver {
     const commands = Math.max(pending - (this.#bridge?.stream.pending ?? 0), 0);
     const sample = this.#sample;
     return { commands, bytes: Math.round((sample.bytes * commands) / (sample.commands || 1)) };
+  }
+
+  get holdLimit(): HoldLimit | undefined {
+    const bridge = this.#bridge;
+    const isHeld = bridge?.state === 'online' ? this.#isPaused && bridge.stream.isHeld : this.#isHolding();
+    return isHeld ? this.#holdLimit : undefined;
   }
 
   /**

@@ -94,6 +94,7 @@ export class SocketManager {
       library: this.#context.library,
       repeat: own.repeat === true && !library.disableOfflineQueue,
       masterTimeoutMs: own.masterTimeoutMs,
+      isHolding: () => this.#context.lease.current?.topology.phase === 'holding',
       diagnose: () => this.#context.lease.current?.diagnose(),
       onRejected: (error: unknown) => void reportRejection(this.#context.lease.current, error),
     };
