@@ -3,7 +3,7 @@ import type { Client, RedisClass } from './internals.ts';
 
 /**
  * The private members of ioredis that the adapter uses. Most are needed only after a lost connection, so they are checked
- * when a client is created. Those of a connection are checked when it opens.
+ * when a client is created. Those of a connection are checked when it opens or closes.
  *
  * These cannot be checked, and no command depends on them:
  * - `firstError`, which ioredis reads from the connector. Without it, a failed attempt emits no `error`.
@@ -15,7 +15,8 @@ export const privateMembers = {
   client: ['offlineQueue', 'commandQueue'],
   queue: ['toArray', 'peekAt', 'removeOne'],
   command: ['args', 'getKeys', 'inTransaction', 'promise', 'resolve', 'reject', 'toWritable'],
-  closedClient: ['prevCondition', 'prevCommandQueue'],
+  closedClient: ['prevCondition'],
+  interruptedClient: ['prevCommandQueue'],
   connectedClient: ['stream', 'condition'],
   condition: ['select', 'auth', 'subscriber'],
   conditionSince6: ['protocol', 'handshake'],
@@ -61,6 +62,14 @@ export function checkConnection(client: Client): void {
   });
 }
 
+/** Warns about missing members of a client whose connection is closing. ioredis sets them in the same tick. */
+export function checkClosingClient(client: Client): void {
+  if (client.status !== 'ready') return;
+  const check = (): boolean =>
+    hasAll({ closedClient: client, interruptedClient: client.commandQueue.length > 0 ? client : undefined });
+  void Promise.resolve().then(check);
+}
+
 /** Uses the library's own prototype, so that no method of the application's subclass runs. */
 function samplesOf(object: object): Samples {
   const parent = Object.getPrototypeOf(object) as object;
@@ -70,41 +79,18 @@ function samplesOf(object: object): Samples {
   return samples;
 }
 
-/** Creates a command and closes a connection, on stubs without a socket. */
+/** The class of a command is not reachable from a client, so a stub without a socket creates one. */
 function createSamples(prototype: object): Samples {
   try {
     let command: object | undefined;
     const stub = Object.create(prototype) as { echo(text: string): unknown };
     Object.assign(stub, { options: {}, sendCommand: (sent: object) => (command = sent) }).echo('');
-    return { command, closedClient: closedStub(prototype, 1) };
+    return { command };
   } catch {
-    // A version that needs more than the stubs offer may still be compatible, so it keeps the patches.
+    // A version that needs more than the stub offers may still be compatible, so it keeps the patches.
     warnOnce('The private members of this version of ioredis could not be checked.');
     return {};
   }
-}
-
-/**
- * `disconnect()` runs ioredis' close handler if the status is `wait`, and the handler keeps the state of the connection if
- * it then reads `ready`. How often the status is read before that depends on the version.
- */
-function closedStub(prototype: object, waitReads: number): object {
-  let reads = 0;
-  const stub = Object.create(prototype, {
-    status: { get: () => (reads++ < waitReads ? 'wait' : 'ready') },
-  }) as Client;
-  const statuses: string[] = [];
-  Object.assign(stub, {
-    options: {},
-    connector: { disconnect() {} },
-    offlineQueue: [],
-    commandQueue: { length: 1, peekAt: () => ({ command: {} }) },
-    setStatus: (status: string) => statuses.push(status),
-    flushQueue() {},
-  }).disconnect();
-  if (statuses.includes('close')) return stub;
-  if (reads <= waitReads) throw new Error('disconnect() did not run the close handler.');
-  return closedStub(prototype, waitReads + 1);
 }
 
 function hasAll(samples: Samples): boolean {

@@ -14,6 +14,14 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
+/** Closes the connection while a command is in flight. */
+async function interrupt(redis: Redis): Promise<void> {
+  await redis.ping();
+  redis.blpop('empty', 0).catch(() => {});
+  redis.stream.destroy();
+  await new Promise((resolve) => redis.once('reconnecting', resolve));
+}
+
 test.each(libraries)(
   '%s has all private members, and the check runs no method of a subclass',
   async (_, Base) => {
@@ -22,13 +30,13 @@ test.each(libraries)(
     const echo = vi.fn<() => void>();
     Object.assign(Subclass.prototype, { echo });
     expect([Base, RedisCluster].map(isRedisClass)).toEqual([true, false]);
-    await track(createRedis(resolverOf(cluster), { client: Subclass })).ping();
+    await interrupt(track(createRedis(resolverOf(cluster), { client: Subclass })));
     expect([...warn.mock.calls, ...echo.mock.calls]).toEqual([]);
   },
 );
 
 test.each([...new Set(Object.values(privateMembers).flat())])(
-  'a renamed %s is reported once, at startup',
+  'a renamed %s is reported once',
   async (name) => {
     using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
     // Strings, the methods of `Promise` and the commands `select()` and `auth()` keep their names.
@@ -38,6 +46,7 @@ test.each([...new Set(Object.values(privateMembers).flat())])(
     const redis = track(createRedis(resolverOf(cluster), { client }));
     const clients = [redis, track(redis.duplicate())];
     await eventually(() => clients.every(({ status }) => status === 'connect' || status === 'ready'));
+    if (name.startsWith('prev')) await interrupt(redis);
     expect(warn.mock.calls.filter(([message]) => String(message).includes('lacks'))).toEqual([
       [
         expect.stringContaining(`lacks ${name}.`),
