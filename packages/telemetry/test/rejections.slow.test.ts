@@ -1,7 +1,8 @@
-import { createClientFactory, createResolver, type Resolver } from '@switchmaster/core';
+import { createClientFactory, createResolver, type Resolver, type ResolverOptions } from '@switchmaster/core';
+import { releaseHeldBytes, reserveHeldBytes } from '@switchmaster/core/internal';
 import { createRedis } from '@switchmaster/ioredis';
 import { createClient } from '@switchmaster/node-redis';
-import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
+import { eventually, startCluster, until, type Cluster } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { Registry } from 'prom-client';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -46,8 +47,11 @@ const onMaster = async (...args: readonly (string | number)[]): Promise<unknown>
   await (await cluster.master()).command(...args);
 
 /** `counts()` omits the codes that have not occurred, and checks that both libraries agree. */
-function observe(): { readonly resolver: Resolver; readonly counts: () => Promise<unknown> } {
-  const resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+function observe(options: Pick<ResolverOptions, 'onMinority'> = {}): {
+  readonly resolver: Resolver;
+  readonly counts: () => Promise<unknown>;
+} {
+  const resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels, ...options });
   onTestFinished(() => resolver.close());
   const [registry, collector] = [new Registry(), new Collector()];
   registerMetrics(resolver, registry);
@@ -108,6 +112,18 @@ describe.each(Object.entries(adapters))('%s', (_, connect) => {
     await requireReplica();
     for (let i = 0; i < 2; i++) await expect(increment()).rejects.toThrow('NOREPLICAS');
     expect(await counts()).toEqual({ NOREPLICAS: 2 });
+  });
+
+  test('counts a command that the limit of a hold refuses', async () => {
+    const { resolver, counts } = observe({ onMinority: 'hold' });
+    const increment = await connect(resolver);
+    await cluster.stopSentinel(0);
+    onTestFinished(() => cluster.startSentinel(0));
+    await until(() => resolver.topology.phase === 'holding');
+    reserveHeldBytes(2 ** 50);
+    onTestFinished(() => releaseHeldBytes(2 ** 50));
+    await expect(increment()).rejects.toMatchObject({ code: 'HOLD_LIMIT' });
+    expect(await counts()).toEqual({ HOLD_LIMIT: 1 });
   });
 });
 
