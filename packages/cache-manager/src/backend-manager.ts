@@ -32,14 +32,14 @@ export class BackendManager {
 
   /** Returns the backend for an operation that starts now. */
   use(): Backend {
-    if (this.#latest.connection.hasEnded) this.#reopen();
+    if (this.#latest.link.hasEnded) this.#reopen();
     this.#wasUsed = true;
     return this.#latest;
   }
 
   /** Like {@link use}, but leaves the process time to exit after a late backend has failed to connect. */
   useForRead(): Backend {
-    return this.#latest.connection.hasEnded && clock.now() < this.#readRetryAt ? this.#latest : this.use();
+    return this.#latest.link.hasEnded && clock.now() < this.#readRetryAt ? this.#latest : this.use();
   }
 
   /** Keeps the process alive until a late backend is next checked for being idle. */
@@ -50,7 +50,7 @@ export class BackendManager {
   close(): Promise<void> {
     clock.clearInterval(this.#idleTimer);
     this.#idleTimer = undefined;
-    return (this.#closing ??= this.#latest.connection.close());
+    return (this.#closing ??= this.#latest.link.shutdown.run());
   }
 
   #reopen(): void {
@@ -63,10 +63,11 @@ export class BackendManager {
   }
 
   #closeIfIdle(): void {
-    const { isIdle, isAvailable, hasPendingInvalidations, queue } = this.#latest.connection;
-    const isFailing = !isAvailable && queue.hasNoReplyFor(this.#options.readTimeoutMs);
+    const { link, sender } = this.#latest;
+    const { isIdle } = link.shutdown.operations;
+    const isFailing = sender.isBypassed(this.#options.readTimeoutMs);
     // The store's own client keeps the process alive while it reconnects, so reads that fail do not keep it open.
-    const isOnlyReconnecting = !this.#options.client && isFailing && !hasPendingInvalidations;
+    const isOnlyReconnecting = !this.#options.client && isFailing && !link.recovery.hasStaleKeys;
     if (isIdle && isOnlyReconnecting) this.#readRetryAt = clock.now() + readRetryMs;
     if (isIdle && (!this.#wasUsed || isOnlyReconnecting)) void this.close();
     else if (!this.#latest.checkPending()) this.#idleTimer?.unref();

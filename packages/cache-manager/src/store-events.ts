@@ -1,12 +1,12 @@
 import type { SwitchmasterError } from '@switchmaster/core';
-import type { Breaker } from './breaker/breaker.ts';
+import type { BreakerState } from './availability/state.ts';
 
 /** The events that a store emits. */
 export interface StoreEvents {
   /** An operation failed. While the circuit breaker is open, it is emitted once for each cause of the outage, and for incomplete listings. */
   error: SwitchmasterError;
   /** The state of the circuit breaker changed. */
-  state: Breaker['state'];
+  state: BreakerState;
 }
 
 type Listeners = { [Name in keyof StoreEvents]: Set<(event: StoreEvents[Name]) => void> };

@@ -1,9 +1,9 @@
-import type { Breaker } from './breaker/breaker.ts';
+import type { BreakerState } from './availability/state.ts';
 
 /** Counters since the store was created, and its current state. */
 export interface StoreStats {
   /** The state of the circuit breaker. */
-  readonly state: Breaker['state'];
+  readonly state: BreakerState;
   readonly hits: number;
   readonly misses: number;
   /** Hits served from memory while Redis was unavailable. Included in `hits`. */

@@ -1,5 +1,6 @@
-import type { ProtectedConnection } from '../breaker/protected-connection.ts';
-import type { ErrorReporter } from '../error-reporter.ts';
+import type { ErrorReporter } from '../availability/error-reporter.ts';
+import type { Link } from '../availability/link.ts';
+import type { Sender } from '../availability/sender.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { Memory } from '../memory.ts';
@@ -7,7 +8,8 @@ import type { KeyPrefixes } from '../redis/key-prefix.ts';
 import type { Misses } from './misses.ts';
 
 export interface EntriesOptions {
-  readonly connection: ProtectedConnection;
+  readonly link: Link;
+  readonly sender: Sender;
   readonly errors: ErrorReporter;
   readonly journal: Journal;
   readonly layout: Layout;

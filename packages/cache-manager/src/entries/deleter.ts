@@ -21,10 +21,10 @@ export class EntryDeleter {
 
   /** Resolves with whether any of the keys existed. `prefix` is that of the namespace. */
   delete(names: readonly string[], prefix: string): Promise<boolean> {
-    const { journal, memory, connection, writeTimeoutMs } = this.#options;
+    const { journal, memory, sender, writeTimeoutMs } = this.#options;
     for (const name of names) memory?.deleted(name);
     const call = { prefix, start: journal.stale.nextStart() };
-    return connection.requestFor(['UNLINK', ...names], writeTimeoutMs, (reply) =>
+    return sender.requestFor(['UNLINK', ...names], writeTimeoutMs, (reply) =>
       this.#record(names, call, reply),
     );
   }
@@ -39,37 +39,37 @@ export class EntryDeleter {
 
   /** Resolves with `true` if the keys were deleted, and with `false` if the journal will delete them. */
   async deleteRange(prefix: string, glob: string): Promise<boolean> {
-    const { memory, connection, errors, journal } = this.#options;
+    const { memory, link, sender, errors, journal } = this.#options;
     const range = { prefix, glob, start: journal.stale.nextStart() };
     memory?.clear();
-    return await connection.track(async () => {
+    return await sender.track(async () => {
       const failure = await this.#scanAndDelete(range);
       // A read during the scan can return a value that the scan deletes later.
       memory?.clear();
       if (!failure) return true;
       if (!journal.stale.addFailedRange(range)) throw tooManyPatternsError(failure.toError());
-      void connection.flush();
+      link.recovery.flush();
       errors.throwIfEnabled(failure);
       return false;
     });
   }
 
   async #scanAndDelete(range: Range): Promise<Failure | undefined> {
-    const { journal, connection, layout, prefixes, clearTimeoutMs: timeoutMs } = this.#options;
+    const { journal, link, sender, layout, prefixes, clearTimeoutMs: timeoutMs } = this.#options;
     const operation = range.glob === '*' ? 'clear()' : 'deleteByPattern()';
-    if (!connection.isAvailable) await connection.waitForFailover();
-    if (!connection.isAvailable) return new Failure(operation);
+    if (!link.isAvailable) await link.waitForFailover();
+    if (!link.isAvailable) return new Failure(operation);
     try {
-      await deleteRanges([range], { journal, layout, prefixes, queue: connection.queue, timeoutMs });
+      await deleteRanges([range], { journal, layout, prefixes, queue: link.queue, timeoutMs });
       return undefined;
     } catch (error) {
-      connection.report(error, operation);
+      sender.report(error, operation);
       return new Failure(operation, error);
     }
   }
 
   #record(names: readonly string[], call: Call, reply: unknown): boolean {
-    const { journal, connection, errors, memory } = this.#options;
+    const { journal, link, errors, memory } = this.#options;
     // A record that is left over can only cause a miss. Deleting it later could leave a newer entry without its tags.
     const entries = names.filter((name) => entryOfRecord(name) === undefined);
     if (!(reply instanceof Failure)) {
@@ -83,7 +83,7 @@ export class EntryDeleter {
     for (const name of entries) journal.stale.addFailed(name, call);
     // A read may have returned the value while the delete was pending.
     for (const name of names) memory?.deleted(name);
-    void connection.flush();
+    link.recovery.flush();
     errors.throwIfEnabled(reply);
     return false;
   }

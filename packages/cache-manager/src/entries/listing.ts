@@ -15,7 +15,7 @@ const maxRememberedKeys = 100_000;
 
 /** Lists the keys that match `prefix` followed by `glob`, without the prefix. */
 export async function listKeys({ entries }: Source, prefix: string, glob: string): Promise<string[]> {
-  const { connection, errors, journal } = entries;
+  const { sender, errors, journal } = entries;
   const keys = new Set<string>();
   const collect = async (): Promise<void> => {
     for await (const names of scan({ prefix, glob }, () => scanOptionsOf(entries))) {
@@ -24,7 +24,7 @@ export async function listKeys({ entries }: Source, prefix: string, glob: string
     }
   };
   try {
-    await connection.track(() => restartIfInterrupted(collect));
+    await sender.track(() => restartIfInterrupted(collect));
   } catch (error) {
     errors.rejectListing(new Failure('SCAN', error));
   }
@@ -76,13 +76,13 @@ async function readAll({ entries, reader }: Source, names: string[]): Promise<(s
   });
 }
 
-function scanOptionsOf({ connection, layout, prefixes, readTimeoutMs }: EntriesOptions): ScanOptions {
-  const { queue } = connection;
+function scanOptionsOf({ link, sender, layout, prefixes, readTimeoutMs }: EntriesOptions): ScanOptions {
+  const { queue } = link;
   const trackedQueue: ScanOptions['queue'] = {
     get generation() {
       return queue.generation;
     },
-    request: (command, timeoutMs) => connection.track(() => queue.request(command, timeoutMs)),
+    request: (command, timeoutMs) => sender.track(() => queue.request(command, timeoutMs)),
   };
   return { queue: trackedQueue, layout, prefixes, timeoutMs: readTimeoutMs };
 }

@@ -44,9 +44,9 @@ export class TagReads {
   }
 
   async #isStored(name: string): Promise<boolean> {
-    const { connection, journal } = this.#options;
+    const { sender, journal } = this.#options;
     if (await journal.stale.includes(name)) return false;
-    const [reply] = await this.#retrying((timeoutMs) => connection.requestAll([['EXISTS', name]], timeoutMs));
+    const [reply] = await this.#retrying((timeoutMs) => sender.requestAll([['EXISTS', name]], timeoutMs));
     return !(reply instanceof Failure) && Number(reply) > 0;
   }
 

@@ -30,15 +30,13 @@ export class EntryWriter {
 
   constructor(options: EntriesOptions) {
     this.#options = options;
-    this.#tagCounters = new TagCounters((command) =>
-      options.connection.request(command, options.writeTimeoutMs),
-    );
+    this.#tagCounters = new TagCounters((command) => options.sender.request(command, options.writeTimeoutMs));
   }
 
   /** Resolves with `false` if it has failed. `prefix` is that of the namespace. */
   write(write: Write, prefix: string): Promise<boolean> {
-    const { journal, connection, errors, writeTimeoutMs } = this.#options;
-    if (isTagCounter(write.name)) return connection.track(() => this.#raiseCounter(write));
+    const { journal, sender, errors, writeTimeoutMs } = this.#options;
+    if (isTagCounter(write.name)) return sender.track(() => this.#raiseCounter(write));
     const call = { prefix, start: journal.stale.nextStart() };
     const pending = this.#begin(write);
     const finish = (reply: unknown): boolean => {
@@ -47,25 +45,25 @@ export class EntryWriter {
       return hasSucceeded;
     };
     const options = pending.isFill ? { afterWait: () => this.#afterWait(pending) } : undefined;
-    return connection.requestFor(pending.command, writeTimeoutMs, finish, options);
+    return sender.requestFor(pending.command, writeTimeoutMs, finish, options);
   }
 
   async writeMany(writes: readonly Write[], prefix: string): Promise<boolean[]> {
     if (writes.some(({ name }) => isTagState(name)))
       return await Promise.all(writes.map((write) => this.write(write, prefix)));
-    const { journal, connection } = this.#options;
+    const { journal, sender } = this.#options;
     const call = { prefix, start: journal.stale.nextStart() };
-    return await connection.track(() =>
+    return await sender.track(() =>
       inBatches(writes, maxKeysPerCommand, (batch) => this.#writeBatch(batch, call)),
     );
   }
 
   async #writeBatch(writes: readonly Write[], call: Call): Promise<boolean[]> {
-    const { connection, errors, writeTimeoutMs } = this.#options;
+    const { sender, errors, writeTimeoutMs } = this.#options;
     const batch = writes.map((write) => this.#begin(write));
     const commands = batch.map(({ command }) => command);
     const options: RequestOptions = { afterWait: () => batch.map((pending) => this.#afterWait(pending)) };
-    const replies = await connection.requestAll(commands, writeTimeoutMs, options);
+    const replies = await sender.requestAll(commands, writeTimeoutMs, options);
     const results = batch.map((pending, at) => this.#end(pending, call, replies[at]));
     for (const reply of replies) errors.throwIfEnabled(reply);
     return results;
@@ -90,7 +88,7 @@ export class EntryWriter {
 
   /** Returns whether the write has succeeded. */
   #end({ write, command, isFill }: PendingWrite, call: Call, reply: unknown): boolean {
-    const { journal, connection, memory } = this.#options;
+    const { journal, link, memory } = this.#options;
     const { stale, recent } = journal;
     const { name } = write;
     stale.endWrite(name);
@@ -98,23 +96,23 @@ export class EntryWriter {
     // The fill has found a value, and counts as having run just before the write of that value.
     else if (isFill && reply === null) memory?.deleted(name);
     else recent.written(name, call, command[2] ?? '', stale.remove(name, call.start), clock.now());
-    if (stale.isDeletable(name) || reply instanceof Failure) void connection.flush();
+    if (stale.isDeletable(name) || reply instanceof Failure) link.recovery.flush();
     return !(reply instanceof Failure);
   }
 
   #failed({ name, value }: Write, call: Call): void {
-    const { journal, connection, errors, memory } = this.#options;
+    const { journal, link, errors, memory } = this.#options;
     journal.unstored.add(name);
     // With `throwOnErrors`, the caller learns of the failure, and would take a deleted entry for one that never existed.
     // Without the record of its tags, an entry would ignore them.
     if (!errors.throwsOnErrors) journal.stale.addFailed(entryOfRecord(name) ?? name, call);
     // Memory serves a value that Redis lacks only during an outage.
-    if (connection.isAvailable || errors.throwsOnErrors) memory?.deleted(name);
+    if (link.isAvailable || errors.throwsOnErrors) memory?.deleted(name);
     else memory?.keepOnly(name, value);
   }
 
   async #raiseCounter(write: Write): Promise<boolean> {
-    const { journal, connection, errors, memory } = this.#options;
+    const { journal, link, errors, memory } = this.#options;
     const { stale, recent } = journal;
     const { name, value } = write;
     const start = stale.nextStart();
@@ -131,7 +129,7 @@ export class EntryWriter {
     }
     if (canRepeat && stale.counters.hasCapacityFor(name)) stale.counters.add(name, stale.nextStart());
     else errors.reportAbandonedTag();
-    void connection.flush();
+    link.recovery.flush();
     errors.throwIfEnabled(reply);
     return false;
   }

@@ -1,14 +1,6 @@
 import { entryOfRecord, isTagCounter } from '../layout/cacheable-tags.ts';
+import type { Deferral } from './gate.ts';
 import { commandsOf, isWrite, type Command, type Request } from './request.ts';
-
-/**
- * The requests that wait while others are sent:
- *
- * - `writes`: the master serves only reads. A write that was sent would block every read behind it on the connection.
- * - `invalidations`: a hold has just ended. They follow the `SET`s that other processes have queued, which would
- *   otherwise undo them.
- */
-export type Deferral = 'writes' | 'invalidations';
 
 /** Keeps the requests of a {@link Deferral}, and those that must follow them because they use the same key. */
 export class DeferredRequests {

@@ -1,9 +1,9 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { warn, type WarningCode } from '@switchmaster/core/internal';
-import { clock } from './clock.ts';
-import { Failure } from './redis/failure.ts';
-import { NotSentError } from './redis/request.ts';
-import { rejectionCodeOf } from './redis/server-errors.ts';
+import { clock } from '../clock.ts';
+import { Failure } from '../redis/failure.ts';
+import { NotSentError } from '../redis/request.ts';
+import { rejectionCodeOf } from '../redis/server-errors.ts';
 
 export interface ErrorReporterOptions {
   readonly diagnose: () => SwitchmasterError | undefined;

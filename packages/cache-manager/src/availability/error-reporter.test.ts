@@ -1,6 +1,6 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { clock } from './clock.ts';
+import { clock } from '../clock.ts';
 import { ErrorReporter } from './error-reporter.ts';
 
 it.each([true, false])('reports each new cause of an outage once (has connected: %s)', (hasConnected) => {

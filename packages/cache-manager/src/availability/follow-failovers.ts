@@ -1,0 +1,41 @@
+import type { HoldReason, Resolver } from '@switchmaster/core';
+import type { Input } from './step.ts';
+
+export interface FailoverListener {
+  input(input: Input): void;
+  /** The new master of the last move provably has every acknowledged write. */
+  lossless(): void;
+}
+
+/** Turns the resolver's calls and events into inputs. Returns a function that ends this. */
+export function followFailovers(resolver: Resolver, listener: FailoverListener): () => void {
+  let hasMaster = resolver.topology.master !== undefined;
+  const subscriptions = [
+    resolver.follow({
+      prepare: () => listener.input('prepare'),
+      hold: (reason) => listener.input(holdInputOf(reason)),
+      release: () => listener.input('release'),
+      move: () => {
+        listener.input(hasMaster ? 'move' : 'discovered');
+        hasMaster = true;
+      },
+    }),
+    resolver.on('switch', ({ from, lossless }) => {
+      if (from && lossless === true) listener.lossless();
+    }),
+    // No move follows a restart, and a client behind a proxy may not have lost its connection.
+    resolver.on('loss', ({ from, to, bytes }) => {
+      if (bytes !== 0 && from.host === to.host && from.port === to.port) listener.input('restart');
+    }),
+  ];
+  // The resolver repeats a hold for a new follower, but not `prepare()`.
+  if (resolver.topology.phase === 'following' && resolver.topology.candidate) listener.input('prepare');
+  return () => {
+    for (const unsubscribe of subscriptions) unsubscribe();
+  };
+}
+
+function holdInputOf(reason: HoldReason): Input {
+  if (reason === 'few-replicas') return 'hold-for-replicas';
+  return reason === 'minority' ? 'hold-for-minority' : 'hold';
+}

@@ -1,0 +1,202 @@
+import type { Resolver } from '@switchmaster/core';
+import { remainingPublishDelayMs } from '@switchmaster/core/internal';
+import { clock } from '../clock.ts';
+import { Recovery } from '../recovery/recovery.ts';
+import type { Journal } from '../journal/journal.ts';
+import type { Layout } from '../layout/layout.ts';
+import type { Connection } from '../redis/client.ts';
+import type { KeyPrefixes } from '../redis/key-prefix.ts';
+import { RequestQueue } from '../redis/request-queue.ts';
+import { Driver } from './driver.ts';
+import type { ErrorReporter } from './error-reporter.ts';
+import { followFailovers } from './follow-failovers.ts';
+import { gateOf } from './gate-of.ts';
+import { hasDiscoveryFailed, isClosed } from './resolver-status.ts';
+import { Shutdown } from './shutdown.ts';
+import {
+  breakerStateOf,
+  holdsWrites,
+  initial,
+  isOutage,
+  type Availability,
+  type BreakerState,
+} from './state.ts';
+import type { BreakerSettings, Effect } from './step.ts';
+
+export interface LinkOptions {
+  readonly source: Connection | Promise<Connection>;
+  /** A client that owns its resolver creates another one if it connects again after it was closed. */
+  readonly resolver: () => Resolver | undefined;
+  readonly errors: ErrorReporter;
+  readonly journal: Journal;
+  readonly layout: Layout;
+  readonly prefixes: KeyPrefixes;
+  readonly breaker: BreakerSettings;
+  readonly windowMs: number;
+  readonly readTimeoutMs: number;
+  readonly writeTimeoutMs: number;
+  readonly clearTimeoutMs: number;
+  /** How long operations wait for the first connection attempt, in addition to their timeouts. */
+  readonly connectMs: number;
+  /** How long they wait for the first reply, even if an attempt fails. */
+  readonly firstReplyMs: number;
+}
+
+export interface LinkListener {
+  state(state: BreakerState): void;
+  /** An invalidation has failed, or a failover has lost one. */
+  pending(): void;
+  /** The last command has ended, so the client is no longer needed. */
+  closed(): Promise<void>;
+}
+
+/**
+ * A store's connection to the master. It passes the events of the resolver and the client to `step()`, and applies the
+ * result: the queue gets its gate, and a recovery starts.
+ */
+export class Link {
+  readonly queue: RequestQueue;
+  readonly recovery: Recovery;
+  readonly shutdown: Shutdown;
+  readonly driver: Driver;
+  readonly #options: LinkOptions;
+  readonly #listener: LinkListener;
+  #followed: { readonly resolver: Resolver; readonly unfollow: () => void } | undefined;
+
+  constructor(options: LinkOptions, listener: LinkListener) {
+    this.#options = options;
+    this.#listener = listener;
+    const { firstReplyMs, breaker } = options;
+    const suspension =
+      firstReplyMs > 0 ? { until: clock.now() + firstReplyMs, endsAtSuccess: true } : undefined;
+    this.driver = new Driver({ ...initial, suspension }, breaker, (...change) => this.#apply(...change));
+    this.queue = this.#createQueue();
+    this.recovery = this.#createRecovery();
+    this.shutdown = this.#createShutdown();
+    this.queue.setGate(gateOf(this.driver.availability));
+    this.#follow();
+  }
+
+  get state(): BreakerState {
+    return breakerStateOf(this.driver.availability.state);
+  }
+
+  /** Whether commands are being sent to Redis. */
+  get isAvailable(): boolean {
+    return !isOutage(this.driver.availability.state) && !this.hasEnded;
+  }
+
+  get holdsWrites(): boolean {
+    return holdsWrites(this.driver.availability.state);
+  }
+
+  get hasEnded(): boolean {
+    return this.shutdown.phase === 'ended';
+  }
+
+  get resolver(): Resolver | undefined {
+    return this.#followed?.resolver;
+  }
+
+  /** Waits as a read would: for the end of a hold and of any replay in flight, but for at most the write timeout. */
+  async waitForFailover(): Promise<void> {
+    await this.queue.request(['PING'], this.#options.writeTimeoutMs).catch(() => {});
+  }
+
+  #apply(previous: Availability, effects: readonly Effect[]): void {
+    if (effects.includes('change-master')) {
+      this.queue.masterChanged();
+      this.recovery.lossDetector.masterMayHaveChanged('resolver');
+    }
+    if (!this.isAvailable) this.recovery.outageBegins();
+    if (effects.includes('recover')) this.recovery.start();
+    if (effects.includes('flush')) this.recovery.flush();
+    if (this.state !== breakerStateOf(previous.state)) this.#listener.state(this.state);
+    this.queue.setGate(gateOf(this.driver.availability));
+  }
+
+  #follow(): void {
+    const resolver = this.#options.resolver();
+    if (this.hasEnded || !resolver || resolver === this.resolver || isClosed(resolver)) return;
+    this.#followed?.unfollow();
+    // The previous resolver may have closed during a hold.
+    this.driver.dispatch('replaced');
+    const unfollow = followFailovers(resolver, {
+      input: (input) => this.driver.dispatch(input),
+      lossless: () => this.recovery.lossDetector.moveWasLossless(),
+    });
+    this.#followed = { resolver, unfollow };
+  }
+
+  #createQueue(): RequestQueue {
+    const { source, resolver, connectMs, readTimeoutMs, writeTimeoutMs, clearTimeoutMs } = this.#options;
+    const stops = [
+      // Operations wait behind the application's messages on the same client, whose resolver the store may not know.
+      { condition: () => remainingPublishDelayMs() > 0, maxMs: Infinity },
+      { condition: () => this.queue.state.isStarting && !hasDiscoveryFailed(resolver()), maxMs: connectMs },
+    ];
+    const minTimeoutMs = Math.min(readTimeoutMs, writeTimeoutMs, clearTimeoutMs);
+    return new RequestQueue(
+      source,
+      { minTimeoutMs, stops },
+      {
+        ready: () => {
+          this.driver.dispatch('ready');
+          // A client that is already connected gets here before the queue exists.
+          queueMicrotask(() => {
+            this.#follow();
+            this.recovery.lossDetector.connected();
+          });
+        },
+        lost: (cause) => {
+          this.recovery.lossDetector.masterMayHaveChanged(cause === 'moved' ? 'client' : 'disconnect');
+          this.driver.dispatch('lost');
+        },
+        late: () => this.driver.dispatch('late'),
+      },
+    );
+  }
+
+  #createRecovery(): Recovery {
+    const { errors, breaker, writeTimeoutMs } = this.#options;
+    return new Recovery(
+      {
+        ...this.#options,
+        queue: this.queue,
+        timeoutMs: writeTimeoutMs,
+        retryMs: breaker.retryMs,
+        isAvailable: () => this.isAvailable,
+        holdsWrites: () => this.holdsWrites,
+        isWritable: () => this.isAvailable && !this.holdsWrites,
+        throwsOnErrors: () => errors.throwsOnErrors,
+      },
+      {
+        result: (result) => this.driver.dispatch(result),
+        pending: () => this.#listener.pending(),
+        rejected: (error) => errors.report(error),
+      },
+    );
+  }
+
+  #createShutdown(): Shutdown {
+    const { driver, queue, recovery } = this;
+    return new Shutdown({
+      recovery,
+      client: queue.state,
+      resolver: this.#options.resolver,
+      isAvailable: () => this.isAvailable,
+      attempt: async () => {
+        driver.dispatch('disconnecting');
+        await recovery.untilEnded();
+        await this.waitForFailover();
+        await recovery.flushAll();
+      },
+      abandoned: () => this.#options.errors.reportAbandonedDeletes(),
+      ended: async () => {
+        this.#followed?.unfollow();
+        for (const part of [driver, recovery, queue]) part.close();
+        await this.#listener.closed();
+      },
+    });
+  }
+}

@@ -1,0 +1,75 @@
+/**
+ * The master replies, so the circuit breaker is closed.
+ *
+ * - `serving`: everything is sent.
+ * - `preparing`: a planned failover has begun. Writes wait for its hold, or else until `until`.
+ * - `few-replicas`: writes wait until the new master has enough replicas.
+ * - `sets-first`: writes have waited. Deletes, patterns and tags wait on until `until`, which is `undefined` while no
+ *   master has accepted the `set()`s.
+ */
+export type Service =
+  | { readonly name: 'serving' }
+  | { readonly name: 'preparing'; readonly until: number }
+  | { readonly name: 'few-replicas' }
+  | { readonly name: 'sets-first'; readonly until: number | undefined };
+
+/**
+ * Operations wait until they time out, and fail at once when Redis has not replied for that long. After its recovery, the
+ * store continues with `next`.
+ *
+ * - `held`: the resolver is holding traffic.
+ * - `down`: the client has lost its connection, or commands keep failing. A recovery starts at `retryAt`.
+ * - `recovering`: the store looks for lost changes, and deletes the stale keys.
+ */
+export type Outage =
+  | { readonly name: 'held'; readonly next: Service }
+  | { readonly name: 'down'; readonly next: Service; readonly retryMs: number; readonly retryAt: number }
+  | { readonly name: 'recovering'; readonly next: Service; readonly retryMs: number };
+
+export type State = Service | Outage;
+
+/** No timeout runs before `until`. */
+export interface Suspension {
+  readonly until: number;
+  /** Whether the next successful command ends it. Until then, the client may be settling with the old master. */
+  readonly endsAtSuccess: boolean;
+}
+
+/** Everything that decides whether a command is sent, and whether its timeout runs. */
+export interface Availability {
+  readonly state: State;
+  /** The number of consecutive failures. */
+  readonly failures: number;
+  readonly suspension: Suspension | undefined;
+  /** When the hold of the last planned failover began. */
+  readonly plannedAt: number;
+}
+
+/** The public name of a state. `closed` is healthy. */
+export type BreakerState = 'closed' | 'open' | 'recovering';
+
+export const initial: Availability = {
+  state: { name: 'serving' },
+  failures: 0,
+  suspension: undefined,
+  plannedAt: -Infinity,
+};
+
+export function isOutage(state: State): state is Outage {
+  return 'next' in state;
+}
+
+/** The service that applies now, or will after the outage. */
+export function serviceOf(state: State): Service {
+  return isOutage(state) ? state.next : state;
+}
+
+export function holdsWrites(state: State): boolean {
+  const { name } = serviceOf(state);
+  return name === 'preparing' || name === 'few-replicas';
+}
+
+export function breakerStateOf(state: State): BreakerState {
+  if (!isOutage(state)) return 'closed';
+  return state.name === 'recovering' ? 'recovering' : 'open';
+}

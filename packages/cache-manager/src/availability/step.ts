@@ -1,0 +1,178 @@
+import { holdsWrites, isOutage, serviceOf, type Availability, type Service, type State } from './state.ts';
+
+export type Input =
+  // The resolver. Its first master is `discovered`, and `replaced` means that the store now follows another resolver.
+  | 'prepare'
+  | 'hold'
+  | 'hold-for-minority'
+  | 'hold-for-replicas'
+  | 'release'
+  | 'discovered'
+  | 'move'
+  | 'restart'
+  | 'replaced'
+  // The client.
+  | 'lost'
+  | 'ready'
+  // A command. `late` is a reply after its timeout, so the server is responding again.
+  | 'success'
+  | 'failure'
+  | 'late'
+  // A recovery.
+  | 'recovered'
+  | 'unrecovered'
+  // `disconnect()` does not wait for the next retry.
+  | 'disconnecting'
+  // The time of `nextTickAt()` has come.
+  | 'tick';
+
+/**
+ * - `change-master`: resend the commands in flight, and have the next recovery look for lost changes.
+ * - `recover`: start a recovery, which replaces any that is running.
+ * - `flush`: delete the stale keys, because writes are sent again.
+ */
+export type Effect = 'change-master' | 'recover' | 'flush';
+
+export interface BreakerSettings {
+  /** The number of consecutive failures that opens the breaker. */
+  readonly failures: number;
+  readonly retryMs: number;
+  readonly maxRetryMs: number;
+}
+
+interface Context extends BreakerSettings {
+  readonly now: number;
+}
+
+type Step = readonly [next: Availability, ...effects: Effect[]];
+
+/** How long a planned failover suspends the timeouts: the longest pause of a switchover. */
+const maxSuspensionMs = 5000;
+
+/** If no hold has followed the first event of a failover by then, writes are sent again. */
+const maxPrepareMs = 500;
+
+/** How long other processes have to send their waiting `set()`s. */
+const setsFirstMs = 1000;
+
+const afterHold: Service = { name: 'sets-first', until: undefined };
+
+/** Returns the next availability, which is the same object if nothing changes, and the effects. */
+export function step(current: Availability, input: Input, now: number, settings: BreakerSettings): Step {
+  if (input === 'success') return [succeeded(current)];
+  const context = { ...settings, now };
+  const { state } = current;
+  switch (input) {
+    case 'prepare':
+      if (isOutage(state) || holdsWrites(state)) return [current];
+      return [suspend({ ...current, state: { name: 'preparing', until: now + maxPrepareMs } }, now)];
+    case 'hold':
+      // After a crash or a hang, the breaker is already open, and operations keep failing fast.
+      return [hold(isOutage(state) ? current : suspend({ ...current, plannedAt: now }, now))];
+    case 'hold-for-minority':
+      return [hold(current)];
+    case 'hold-for-replicas':
+      return continueWith({ name: 'few-replicas' }, suspend(current, now), context);
+    case 'release':
+    case 'replaced':
+      return release(current, context);
+    case 'discovered':
+      // The first master replaces no other.
+      return state.name === 'serving'
+        ? [current]
+        : [...recover(current, afterHold, context), 'change-master'];
+    case 'move':
+      return [...recover(current, afterHold, context), 'change-master'];
+    case 'restart':
+      if (state.name === 'held') return [current, 'change-master'];
+      return [...recover(current, serviceOf(state), context), 'change-master'];
+    case 'lost':
+      return [
+        state.name === 'held' || state.name === 'down' ? current : goDown(current, settings.retryMs, now),
+      ];
+    case 'ready':
+    case 'late':
+    case 'disconnecting':
+      return state.name === 'down' ? recover(current, state.next, context) : [current];
+    case 'failure':
+      return [failed(current, context)];
+    case 'recovered':
+      return [state.name === 'recovering' ? serve(current, state.next, now) : current];
+    case 'unrecovered':
+      if (state.name !== 'recovering') return [current];
+      return [goDown(current, Math.min(2 * state.retryMs, settings.maxRetryMs), now)];
+    case 'tick':
+      return tick(current, context);
+  }
+}
+
+/** When the input `tick` is due, or `Infinity`. */
+export function nextTickAt({ state }: Availability): number {
+  const service = serviceOf(state);
+  const serviceEndsAt = service.name === 'preparing' ? service.until : Infinity;
+  if (state.name === 'sets-first') return state.until ?? Infinity;
+  return Math.min(serviceEndsAt, state.name === 'down' ? state.retryAt : Infinity);
+}
+
+function tick(current: Availability, context: Context): Step {
+  const { state } = current;
+  if (context.now < nextTickAt(current)) return [current];
+  if (state.name === 'sets-first') return [{ ...current, state: { name: 'serving' } }];
+  if (state.name !== 'down' || context.now < state.retryAt) return release(current, context);
+  return recover(current, state.next, { ...context, retryMs: state.retryMs });
+}
+
+function hold(current: Availability): Availability {
+  return { ...current, state: { name: 'held', next: afterHold } };
+}
+
+function release(current: Availability, context: Context): Step {
+  const { state } = current;
+  if (state.name !== 'held' && !holdsWrites(state)) return [current];
+  const [next, ...effects] = continueWith(afterHold, current, context);
+  return isOutage(next.state) ? [next, ...effects] : [next, 'flush'];
+}
+
+/** Ends a hold, but no other outage. */
+function continueWith(service: Service, current: Availability, context: Context): Step {
+  const { state } = current;
+  if (state.name === 'held') return recover(current, service, context);
+  if (isOutage(state)) return [{ ...current, state: { ...state, next: service } }];
+  return [serve(current, service, context.now)];
+}
+
+function serve(current: Availability, service: Service, now: number): Availability {
+  const state: State =
+    service.name === 'sets-first' ? { ...service, until: service.until ?? now + setsFirstMs } : service;
+  const suspension = current.suspension && { ...current.suspension, endsAtSuccess: !holdsWrites(state) };
+  return { ...current, state, failures: 0, suspension };
+}
+
+function recover(current: Availability, next: Service, { retryMs }: Context): Step {
+  return [{ ...current, state: { name: 'recovering', next, retryMs } }, 'recover'];
+}
+
+function goDown(current: Availability, retryMs: number, now: number): Availability {
+  const next = serviceOf(current.state);
+  return { ...current, state: { name: 'down', next, retryMs, retryAt: now + retryMs } };
+}
+
+/** The later steps of a failover do not extend the suspension of its first. */
+function suspend(current: Availability, now: number): Availability {
+  const { suspension } = current;
+  if (suspension && !suspension.endsAtSuccess && now < suspension.until) return current;
+  return { ...current, suspension: { until: now + maxSuspensionMs, endsAtSuccess: false } };
+}
+
+function succeeded(current: Availability): Availability {
+  const suspension = current.suspension?.endsAtSuccess ? undefined : current.suspension;
+  if (current.failures === 0 && suspension === current.suspension) return current;
+  return { ...current, failures: 0, suspension };
+}
+
+/** Commands that were in flight when an outage began can fail much later. Those failures are ignored. */
+function failed(current: Availability, { failures, retryMs, now }: Context): Availability {
+  if (isOutage(current.state)) return current;
+  const count = current.failures + 1;
+  return count >= failures ? goDown(current, retryMs, now) : { ...current, failures: count };
+}
