@@ -6,9 +6,9 @@ import { removeGlideLeftovers } from './glide-leftovers.mjs';
 import { runNode } from './run-node.mjs';
 
 const cacheTests = [
-  'src/{journal,entries}/*',
-  'src/stale-replies',
+  'src/{journal,recovery,availability,entries}/*',
   'test/{contract,errors,invalidation,layout,migration,outages,patterns,tags}',
+  'test/{stale,stale-replies,tag-reads,waiting}',
   'test/model/model',
 ];
 
@@ -49,10 +49,13 @@ const targets = {
     ],
   },
   'valkey-glide': { sources: ['calls'], tests: ['src/*', 'test/{access,commands,hold}'] },
-  'cache-manager/journal': { sources: ['journal/*'], tests: cacheTests },
+  'cache-manager/journal': { sources: ['{journal,recovery}/*'], tests: cacheTests },
   'cache-manager/entries': { sources: ['entries/*'], tests: cacheTests },
   'cache-manager/queue': {
-    sources: ['redis/request-queue', 'redis/pipeline', 'redis/held-writes'],
+    sources: [
+      'redis/{request-queue,pipeline,waiting-requests,deferred-requests}',
+      'availability/{step,gate-of}',
+    ],
     tests: ['src/redis/request-queue', ...cacheTests],
   },
 };

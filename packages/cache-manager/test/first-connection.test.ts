@@ -15,8 +15,8 @@ import { createClient as createPlainClient } from 'redis';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { useFakeClock, useRealClock } from './fake-clock.ts';
 import { clock } from '../src/clock.ts';
-import { createLegacyStore } from '../src/legacy-store.ts';
-import { SwitchmasterStore } from '../src/store.ts';
+import { createLegacyStore } from '../src/cache-manager/legacy-store.ts';
+import { SwitchmasterStore } from '../src/keyv/store.ts';
 
 beforeEach(() => {
   vi.spyOn(process, 'emitWarning').mockImplementation(() => {});

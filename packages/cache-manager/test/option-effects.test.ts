@@ -1,7 +1,7 @@
 import { Keyv } from 'keyv';
 import { describe, expect, test } from 'vitest';
 import { createLegacyStore, createStore, SwitchmasterStore, type StoreOptions } from '../src/index.ts';
-import { optionNames } from '../src/option-names.ts';
+import { optionNames } from '../src/options/names.ts';
 import { ScriptedClient } from './scripted-store.ts';
 import { autoDisconnect, SingleMaster } from './single-master.ts';
 

@@ -1,6 +1,6 @@
 import { onTestFinished } from 'vitest';
-import type { StoreOptions } from '../src/options.ts';
-import { SwitchmasterStore } from '../src/store.ts';
+import type { StoreOptions } from '../src/options/options.ts';
+import { SwitchmasterStore } from '../src/keyv/store.ts';
 
 /** A client with its own data. The test decides which commands it refuses, and when the replies arrive. */
 export class ScriptedClient {

@@ -3,7 +3,7 @@ import type { Link } from '../availability/link.ts';
 import type { Sender } from '../availability/sender.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Layout } from '../layout/layout.ts';
-import type { Memory } from '../memory.ts';
+import type { Memory } from './memory.ts';
 import type { KeyPrefixes } from '../redis/key-prefix.ts';
 import type { Misses } from './misses.ts';
 

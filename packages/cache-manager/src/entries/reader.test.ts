@@ -2,7 +2,7 @@ import { allowWarning } from '@switchmaster/test-support/warnings';
 import { describe, expect, test, vi } from 'vitest';
 import { createScriptedStore } from '../../test/scripted-store.ts';
 import { StaleKeys } from '../journal/stale-keys.ts';
-import type { SwitchmasterStore } from '../store.ts';
+import type { SwitchmasterStore } from '../keyv/store.ts';
 
 describe.each<[string, (store: SwitchmasterStore) => Promise<boolean>]>([
   ['get()', async (store) => (await store.get('key')) !== undefined],

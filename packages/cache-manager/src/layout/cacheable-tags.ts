@@ -1,11 +1,11 @@
-const prefix = '--cacheable--tags--:';
+export const tagStatePrefix = '--cacheable--tags--:';
 
 /**
  * Whether a key holds the state of Cacheable's tags. A missing version counter means version 0, and an entry without
  * recorded versions is never stale, so deleting such a key would make invalidated entries valid again.
  */
 export function isTagState(key: string): boolean {
-  return key.includes(prefix);
+  return key.includes(tagStatePrefix);
 }
 
 /** Whether a key holds the version counter of a tag. */
@@ -33,12 +33,4 @@ export function versionOf(stored: string): number | undefined {
 export function withoutExpiry(counter: string): string {
   const [, version] = /^\{"value":(\d+),"expires":[^,]+\}$/.exec(counter) ?? [];
   return version === undefined ? counter : `{"value":${version}}`;
-}
-
-/**
- * A `preSet` hook for Keyv 5. Cacheable records an entry's tags without a TTL if a copy of the entry never expires. With
- * Keyv's default TTL, that copy would outlive the record, and be served after an invalidation. The TTL 0 means no expiry.
- */
-export function skipDefaultTtl(write: { readonly key: unknown; ttl?: number }): void {
-  if (typeof write.key === 'string' && write.key.startsWith(prefix)) write.ttl ??= 0;
 }

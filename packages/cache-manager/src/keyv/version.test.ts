@@ -4,8 +4,8 @@ import { Test } from '@nestjs/testing';
 import { Keyv } from 'keyv';
 import { Keyv as Keyv6 } from 'keyv6';
 import { expect, it } from 'vitest';
-import { createStore } from './create-store.ts';
-import { assertKeyv5, assertNotWrappedByNest } from './keyv-version.ts';
+import { createStore } from '../cache-manager/create-store.ts';
+import { assertKeyv5, assertNotWrappedByNest } from './version.ts';
 import { SwitchmasterStore } from './store.ts';
 
 const client = {

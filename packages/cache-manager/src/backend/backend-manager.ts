@@ -1,9 +1,9 @@
 // Nest disconnects its stores before the last requests have finished. Those requests read, change and write entries, so
 // every operation must still work. They share one late backend, which does not keep the process alive and closes when idle.
 
-import { clock } from './clock.ts';
+import { clock } from '../clock.ts';
 import { Backend, type BackendListener } from './backend.ts';
-import type { ParsedStoreOptions } from './options.ts';
+import type { ParsedStoreOptions } from '../options/options.ts';
 
 /** A late backend closes after an interval of this length without a new operation. */
 const idleMs = 1000;

@@ -1,5 +1,5 @@
 import { LRUCache } from 'lru-cache';
-import { visibleExpiry } from './layout/keyv-entry.ts';
+import { visibleExpiry } from '../layout/keyv-entry.ts';
 
 export interface MemorySettings {
   readonly maxEntries: number;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { CacheClient } from './redis/client.ts';
-import { createLegacyStore, createStore, SwitchmasterStore } from './index.ts';
+import type { CacheClient } from '../redis/client.ts';
+import { createLegacyStore, createStore, SwitchmasterStore } from '../index.ts';
 import { parseStoreOptions, type StoreOptions } from './options.ts';
 
 const client = {} as CacheClient;

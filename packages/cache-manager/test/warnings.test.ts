@@ -1,8 +1,8 @@
 import { Keyv } from 'keyv';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import type * as KeyvOwner from './keyv-owner.ts';
-import type { StoreOptions } from './options.ts';
-import { SwitchmasterStore } from './store.ts';
+import type * as KeyvOwner from '../src/keyv/owner.ts';
+import type { StoreOptions } from '../src/options/options.ts';
+import { SwitchmasterStore } from '../src/keyv/store.ts';
 
 const client = {
   isOpen: true,
@@ -44,7 +44,7 @@ it('warns once if Keyv lacks the method that the store patches', async () => {
   const original: unknown = Reflect.get(Keyv.prototype, name);
   onTestFinished(() => void Reflect.set(Keyv.prototype, name, original));
   Reflect.set(Keyv.prototype, name, undefined);
-  const freshCopy = './keyv-owner.ts?unpatched';
+  const freshCopy = '../src/keyv/owner.ts?unpatched';
   const { onOwner } = (await import(freshCopy)) as typeof KeyvOwner;
   for (const store of [{}, {}]) onOwner(store, () => {});
   expect(warnings).toEqual([expect.stringMatching(/lacks _isValidStorageAdapter.*throwOnErrors/)]);

@@ -1,7 +1,7 @@
 import type { Keyv } from 'keyv';
-import { createKeyv } from './create-keyv.ts';
+import { createKeyv } from '../keyv/create-keyv.ts';
 import { legacyStoreOf } from './legacy-store.ts';
-import type { StoreOptions } from './options.ts';
+import type { StoreOptions } from '../options/options.ts';
 
 /**
  * Creates a store for the `stores` option of cache-manager 6 and 7 and of Nest's `CacheModule`. It is a Keyv 5 whose

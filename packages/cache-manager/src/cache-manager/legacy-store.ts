@@ -1,8 +1,8 @@
 import type { Keyv } from 'keyv';
-import { createKeyv } from './create-keyv.ts';
-import type { StoreOptions } from './options.ts';
-import type { CacheClient } from './redis/client.ts';
-import { firstBackends, type SwitchmasterStore } from './store.ts';
+import { createKeyv } from '../keyv/create-keyv.ts';
+import type { StoreOptions } from '../options/options.ts';
+import type { CacheClient } from '../redis/client.ts';
+import { firstBackends, type SwitchmasterStore } from '../keyv/store.ts';
 
 /** The options of cache-manager 5 and of Nest 10's `CacheModule` that the store uses. Its own options take precedence. */
 export interface LegacyStoreConfig {

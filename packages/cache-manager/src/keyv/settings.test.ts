@@ -2,8 +2,8 @@ import { createRequire } from 'node:module';
 import { Keyv } from 'keyv';
 import { Keyv as Keyv6 } from 'keyv6';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { createScriptedStore } from '../test/scripted-store.ts';
-import type { LayoutName } from './layout/layout.ts';
+import { createScriptedStore } from '../../test/scripted-store.ts';
+import type { LayoutName } from '../layout/layout.ts';
 import type { SwitchmasterStore } from './store.ts';
 
 const { Keyv: OtherKeyv5 } = createRequire(import.meta.url)('keyv') as { Keyv: typeof Keyv };

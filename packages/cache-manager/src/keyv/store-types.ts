@@ -1,4 +1,4 @@
-import type { BreakerState } from './availability/state.ts';
+import type { BreakerState } from '../availability/state.ts';
 
 /** Counters since the store was created, and its current state. */
 export interface StoreStats {

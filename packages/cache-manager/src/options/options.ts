@@ -1,13 +1,13 @@
 import type { Deployment, Resolver } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
-import type { BreakerSettings } from './availability/step.ts';
-import type { CacheClient } from './redis/client.ts';
-import type { JournalSettings } from './journal/journal.ts';
-import { defaultSeparator, parseNamespace } from './layout/keys.ts';
-import { layouts, type LayoutName } from './layout/layout.ts';
-import type { MemorySettings } from './memory.ts';
-import { checkOptionNames, type Caller } from './option-names.ts';
-import { parseKeyPrefixes, type KeyPrefixes } from './redis/key-prefix.ts';
+import type { BreakerSettings } from '../availability/step.ts';
+import type { CacheClient } from '../redis/client.ts';
+import type { JournalSettings } from '../journal/journal.ts';
+import { defaultSeparator, parseNamespace } from '../layout/keys.ts';
+import { layouts, type LayoutName } from '../layout/layout.ts';
+import type { MemorySettings } from '../entries/memory.ts';
+import { checkOptionNames, type Caller } from './names.ts';
+import { parseKeyPrefixes, type KeyPrefixes } from '../redis/key-prefix.ts';
 
 /** Options of the circuit breaker, which stops sending commands during an outage. */
 export interface BreakerOptions {

@@ -2,9 +2,9 @@ import { EventEmitter } from 'node:events';
 import type { Follower, Resolver } from '@switchmaster/core';
 import { defaultInternals, resolverBrand } from '@switchmaster/core/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { StaleKeys } from './journal/stale-keys.ts';
-import type { StoreOptions } from './options.ts';
-import { SwitchmasterStore } from './store.ts';
+import { StaleKeys } from '../src/journal/stale-keys.ts';
+import type { StoreOptions } from '../src/options/options.ts';
+import { SwitchmasterStore } from '../src/keyv/store.ts';
 
 /** Two servers behind one client. The test decides when the replies arrive and when the store learns of the failover. */
 class Deployment {

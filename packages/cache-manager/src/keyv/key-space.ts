@@ -1,9 +1,9 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { validate, warn } from '@switchmaster/core/internal';
-import type { KeyvSettings } from './keyv-settings.ts';
-import { parseNamespace } from './layout/keys.ts';
-import { layouts, type Layout } from './layout/layout.ts';
-import type { ParsedStoreOptions, StoreOptions } from './options.ts';
+import type { KeyvSettings } from './settings.ts';
+import { parseNamespace } from '../layout/keys.ts';
+import { layouts, type Layout } from '../layout/layout.ts';
+import type { ParsedStoreOptions, StoreOptions } from '../options/options.ts';
 
 /** What Keyv 5 assigns unless the application has set a namespace. */
 const keyvDefault = 'keyv';

@@ -2,10 +2,10 @@ import { createRequire } from 'node:module';
 import { Keyv } from 'keyv';
 import { Keyv as Keyv6 } from 'keyv6';
 import { describe, expect, it } from 'vitest';
-import { createScriptedStore, ScriptedClient } from '../test/scripted-store.ts';
-import { autoDisconnect } from '../test/single-master.ts';
-import { createStore } from './create-store.ts';
-import type { StoreOptions } from './options.ts';
+import { createScriptedStore, ScriptedClient } from '../../test/scripted-store.ts';
+import { autoDisconnect } from '../../test/single-master.ts';
+import { createStore } from '../cache-manager/create-store.ts';
+import type { StoreOptions } from '../options/options.ts';
 
 const { Keyv: OtherKeyv5 } = createRequire(import.meta.url)('keyv') as { Keyv: typeof Keyv };
 

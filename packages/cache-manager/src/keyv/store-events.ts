@@ -1,5 +1,5 @@
 import type { SwitchmasterError } from '@switchmaster/core';
-import type { BreakerState } from './availability/state.ts';
+import type { BreakerState } from '../availability/state.ts';
 
 /** The events that a store emits. */
 export interface StoreEvents {

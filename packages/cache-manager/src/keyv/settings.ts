@@ -1,8 +1,8 @@
 import type { Keyv } from 'keyv';
 import { SwitchmasterError } from '@switchmaster/core';
 import { validate, warn } from '@switchmaster/core/internal';
-import { isTagState, skipDefaultTtl } from './layout/cacheable-tags.ts';
-import type { ParsedStoreOptions } from './options.ts';
+import { isTagState, tagStatePrefix } from '../layout/cacheable-tags.ts';
+import type { ParsedStoreOptions } from '../options/options.ts';
 
 const ttlNotApplied =
   "The store's `ttlMs` cannot be applied under Keyv 6 or a second copy of Keyv 5, so entries without a TTL are not stored. " +
@@ -125,6 +125,14 @@ export class KeyvSettings {
 
 export function addsNoPrefix(keyv: Keyv): boolean {
   return keyv.opts.useKeyPrefix === false;
+}
+
+/**
+ * A `preSet` hook for Keyv 5. Cacheable records an entry's tags without a TTL if a copy of the entry never expires. With
+ * Keyv's default TTL, that copy would outlive the record, and be served after an invalidation. The TTL 0 means no expiry.
+ */
+function skipDefaultTtl(write: { readonly key: unknown; ttl?: number }): void {
+  if (typeof write.key === 'string' && write.key.startsWith(tagStatePrefix)) write.ttl ??= 0;
 }
 
 async function decodeExpiry(keyv: Keyv, text: string): Promise<number> {

@@ -1,9 +1,9 @@
 import { Keyv, type Deserialize, type KeyvEntry } from 'keyv';
-import { setOwner } from './keyv-owner.ts';
-import { assertKeyv5, assertNotWrappedByNest } from './keyv-version.ts';
-import { readEntry } from './layout/keyv-entry.ts';
-import type { Caller } from './option-names.ts';
-import { parseStoreOptions, type StoreOptions } from './options.ts';
+import { setOwner } from './owner.ts';
+import { assertKeyv5, assertNotWrappedByNest } from './version.ts';
+import { readEntry } from '../layout/keyv-entry.ts';
+import type { Caller } from '../options/names.ts';
+import { parseStoreOptions, type StoreOptions } from '../options/options.ts';
 import { SwitchmasterStore } from './store.ts';
 
 /** Creates a Keyv 5 on a new {@link SwitchmasterStore}. */
