@@ -1,6 +1,6 @@
 import { Keyv, type Deserialize, type KeyvEntry } from 'keyv';
 import { setOwner } from './owner.ts';
-import { assertKeyv5, assertNotWrappedByNest } from './version.ts';
+import { assertKeyv5 } from './version.ts';
 import { readEntry } from '../layout/keyv-entry.ts';
 import type { Caller } from '../options/names.ts';
 import { parseStoreOptions, type StoreOptions } from '../options/options.ts';
@@ -52,14 +52,5 @@ class StoreKeyv extends Keyv {
   /** Leaves out Keyv's own fields, which can change while Nest 10 hashes them. */
   toJSON(): unknown {
     return { store: this.store as unknown };
-  }
-
-  /**
-   * Keyv 6 reads this property when an older `CacheModule` does not recognize this object as a Keyv and wraps
-   * it in another Keyv. The getter exists to reject that setup.
-   */
-  get capabilities(): undefined {
-    assertNotWrappedByNest();
-    return undefined;
   }
 }

@@ -11,7 +11,6 @@ import type { EntryWriter, Write } from '../entries/writer.ts';
 import { KeySpace } from './key-space.ts';
 import { onOwner } from './owner.ts';
 import { addsNoPrefix, KeyvSettings } from './settings.ts';
-import { assertNotWrappedByNest } from './version.ts';
 import { isTagCounter, isTagState, versionOf, withoutExpiry } from '../layout/cacheable-tags.ts';
 import { parseStoreOptions, type StoreOptions } from '../options/options.ts';
 import { StoreEmitter, type StoreEvents } from './store-events.ts';
@@ -70,7 +69,6 @@ export class SwitchmasterStore {
    * timestamps.
    */
   get capabilities(): undefined {
-    assertNotWrappedByNest();
     this.#keyvSettings.hasKeyv = true;
     this.#keyvSettings.keyv6Count++;
     return undefined;
