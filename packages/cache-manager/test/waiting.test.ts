@@ -1,8 +1,10 @@
 // A set() that has waited is stored, and does not undo what another process has done meanwhile.
 
-import { describe, expect, it } from 'vitest';
+import { releaseHeldBytes, reserveHeldBytes } from '@switchmaster/core/internal';
+import { getHeapStatistics } from 'node:v8';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { StoreOptions, SwitchmasterStore } from '../src/index.ts';
-import { address, after, SimulatedStores, type Process } from './simulated-stores.ts';
+import { address, after, ignore, keys, SimulatedStores, type Process } from './simulated-stores.ts';
 
 const world = new SimulatedStores();
 const { start, stored } = world;
@@ -192,4 +194,49 @@ it('a waiting fill replaces the deleted value that a crash has brought back', as
   const written = store.set('k0', 'new');
   client.reconnect();
   expect([await after(1000, written), stored('k0')]).toEqual([true, 'new']);
+});
+
+describe('the limit of a hold', () => {
+  /** Leaves room for one command. */
+  function fillLimit(): void {
+    const bytes = Math.floor(getHeapStatistics().heap_size_limit / 4) - 100;
+    reserveHeldBytes(bytes);
+    onTestFinished(() => releaseHeldBytes(bytes));
+  }
+
+  const writeFive: Call = (store) =>
+    Promise.all(
+      keys
+        .slice(0, 5)
+        .map((key) => store.set(key, 'new').catch((error: unknown) => (error as { code: string }).code)),
+    );
+  const oneStored = [true, ...Array.from({ length: 4 }, () => 'HOLD_LIMIT')];
+
+  it('refuses further operations, in each hold anew, and not between them', async () => {
+    fillLimit();
+    const process = start({ throwOnErrors: true });
+    expect(await duringHold(process, writeFive)).toEqual(oneStored);
+    expect(await after(10, writeFive(process.store))).toEqual([true, true, true, true, true]);
+    expect(await duringHold(process, writeFive)).toEqual(oneStored);
+  });
+
+  it('frees the memory of an operation that times out', async () => {
+    fillLimit();
+    const { store, follower } = start({ throwOnErrors: true });
+    follower.hold('minority');
+    await after(300, store.get('k0').catch(ignore));
+    const written = store.set('k0', 'new');
+    follower.release('confirmed');
+    expect(await after(100, written)).toBe(true);
+  });
+
+  it('lets reads pass while only writes wait', async () => {
+    fillLimit();
+    const { store, follower } = start({ throwOnErrors: true });
+    follower.hold('few-replicas');
+    const written = writeFive(store);
+    expect([await after(10, store.get('k9')), store.state]).toEqual(['old', 'closed']);
+    follower.release('confirmed');
+    expect(await after(10, written)).toEqual(oneStored);
+  });
 });

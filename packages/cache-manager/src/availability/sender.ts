@@ -1,3 +1,5 @@
+import { isSwitchmasterError } from '@switchmaster/core';
+import { reportRejection } from '@switchmaster/core/internal';
 import { clock } from '../clock.ts';
 import { Failure } from '../redis/failure.ts';
 import { NotSentError, type Command, type RequestOptions } from '../redis/request.ts';
@@ -111,11 +113,14 @@ export class Sender {
   #failed(error: unknown, [name = '']: Command): Failure {
     this.counts.failures++;
     this.report(error, name);
+    // The client counts its own refusals.
+    if (error instanceof NotSentError) reportRejection(this.#link.resolver, error);
     if (this.#isSignOfOutage(error)) this.#suspect(error);
     return new Failure(name, error);
   }
 
   #isSignOfOutage(error: unknown): boolean {
+    if (isSwitchmasterError(error) && error.code === 'HOLD_LIMIT') return false;
     return !isPermanentServerError(error) && !(error instanceof NotSentError && this.#link.holdsWrites);
   }
 

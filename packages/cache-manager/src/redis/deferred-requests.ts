@@ -15,14 +15,14 @@ export class DeferredRequests {
 
   /** Returns `false` if the request can be sent now. */
   add(request: Request): boolean {
-    if (!this.#mustWait(request)) return false;
+    if (!this.mustWait(request)) return false;
     this.requests.push(request);
     for (const command of commandsOf(request))
       for (const key of keysOf(command)) (isWrite(command) ? this.#written : this.#read).add(key);
     return true;
   }
 
-  #mustWait(request: Request): boolean {
+  mustWait(request: Request): boolean {
     const commands = commandsOf(request);
     if (request.options.isUrgent) return this.deferral === 'writes' && commands.some(isWrite);
     return commands.some((command) => isDeferred(command, this.deferral) || this.#conflicts(command));

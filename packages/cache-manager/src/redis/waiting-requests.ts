@@ -19,6 +19,10 @@ export class WaitingRequests {
     return this.#lists[kind].length > 0;
   }
 
+  wouldDefer(request: Request): boolean {
+    return this.#deferred?.mustWait(request) ?? false;
+  }
+
   add(request: Request): void {
     this.#lists[request.options.isUrgent ? 'urgent' : 'ordinary'].push(request);
   }
