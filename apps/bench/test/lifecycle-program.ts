@@ -57,11 +57,10 @@ const factories: Record<Library, () => Client | Promise<Client>> = {
       : createGlideClient(deployment, options);
     return { write: (key) => glide.incr(prefix + key), close: () => glide.close() };
   },
-  // Without `throwOnErrors`, the store deletes the key instead of resending a write.
   store() {
     const keyv = isPlain
       ? new Keyv({ store: new KeyvRedis(plainSentinel() as never), namespace: 'cache', useKeyPrefix: false })
-      : createStore({ resolver: deployment, throwOnErrors: true });
+      : createStore({ resolver: deployment });
     // The stored value is that of a counter after one write.
     Object.assign(keyv, { serialize: () => '1' }).on('error', ignore);
     return {

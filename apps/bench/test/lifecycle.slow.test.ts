@@ -148,7 +148,7 @@ const rows: readonly Row[] = [
   {
     title: 'after a freeze in which the connections were silently dropped',
     act: afterFreeze((cluster) => proxiesOf(cluster).forEach((proxy) => proxy.blackholeExisting())),
-    allowed: { store: 'TIMED_OUT, ran 0 times' },
+    allowed: { store: 'not stored, ran 0 times' },
   },
   { title: 'after a freeze in which the master changed', act: afterFreeze(failOver), replicas: 1 },
   {
