@@ -16,7 +16,7 @@ import {
 } from './helpers.ts';
 
 const options: ExampleOptions = { host: '127.0.0.1', port: 0, replicas: 2, rate: 100, baselines: true };
-const desktop = { viewport: { width: 1440, height: 1280 }, reducedMotion: 'reduce' } as const;
+const desktop = { viewport: { width: 1440, height: 1340 }, reducedMotion: 'reduce' } as const;
 const phone = {
   viewport: { width: 360, height: 1500 },
   deviceScaleFactor: 2,
