@@ -3,7 +3,6 @@ import {
   clientFactoryNames,
   clientHints,
   clientOptionNames,
-  likelyLibrary,
   replacementFor,
   resolverNames,
   validate,
@@ -87,9 +86,7 @@ function hintsForClient(library: ClientLibrary, caller: Caller): (key: string) =
   );
 }
 
-/** The options are not validated yet. */
-function libraryOf(options: Options): ClientLibrary {
-  const { client, resolver } = options;
-  if (client) return 'call' in Object(client) ? 'ioredis' : 'node-redis';
-  return likelyLibrary([...Object.keys(options), ...Object.keys(resolver ?? {})], ['ioredis', 'node-redis']);
+/** The options are not validated yet. Without a client, the hints show ioredis. */
+function libraryOf({ client }: Options): ClientLibrary {
+  return !client || 'call' in Object(client) ? 'ioredis' : 'node-redis';
 }

@@ -41,7 +41,6 @@ export {
   clientFactoryNames,
   clientHints,
   clientOptionNames,
-  likelyLibrary,
   type ClientLibrary,
 } from '../options/refusals/client-hints.ts';
 export { replacementFor } from '../options/refusals/hints.ts';

@@ -56,10 +56,3 @@ export function clientHints(
     return `the ${library} adapter uses no such option; check the documentation for an alternative`;
   };
 }
-
-/** The first of `candidates` that supports the most of `keys`, for the hints of the cache store. */
-export function likelyLibrary(keys: readonly string[], candidates: readonly ClientLibrary[]): ClientLibrary {
-  const count = (library: ClientLibrary): number =>
-    keys.filter((key) => supported[library].includes(key)).length;
-  return candidates.reduce((best, library) => (count(library) > count(best) ? library : best));
-}
