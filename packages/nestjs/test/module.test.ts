@@ -1,8 +1,9 @@
 import { Injectable, Scope, type DynamicModule } from '@nestjs/common';
 import { LazyModuleLoader } from '@nestjs/core';
 import { EventEmitter2, EventEmitterModule } from '@nestjs/event-emitter';
-import type { Resolver } from '@switchmaster/core';
-import { isResolver } from '@switchmaster/core/internal';
+import { optionsFromEnv, type Resolver } from '@switchmaster/core';
+import { appliedBy, isResolver } from '@switchmaster/core/internal';
+import { closedPort } from '@switchmaster/test-support/closed-port';
 import { expectWarnings } from '@switchmaster/test-support/warnings';
 import {
   eventually,
@@ -60,6 +61,19 @@ describe('forRoot', () => {
     const root = SwitchmasterModule.forRoot({ url: `redis://${host}:${port}/1`, client: ioredis() });
     await using started = await start([root, usersModule]);
     expect(await started.app.get(Users).redis.set('users', 'few')).toBe('OK');
+  });
+
+  test('keeps the TLS of a variable after a spread that replaces `node`', async () => {
+    const fromEnv = optionsFromEnv({ REDIS_HOST: '127.0.0.1', REDIS_PORT: closedPort, REDIS_TLS: '1' });
+    const root = SwitchmasterModule.forRoot({
+      ...fromEnv,
+      node: { password: 'secret' },
+      client: false,
+      startup: 'background',
+    });
+    await using started = await start([root]);
+    const resolver = started.app.get<Resolver>(getResolverToken());
+    expect(appliedBy(resolver).node).toEqual({ username: 'default', password: 'secret', tls: {} });
   });
 
   test('every module can inject the connected client and the resolver', async () => {
