@@ -15,6 +15,7 @@ test.each([
     'cannot apply SWITCHMASTER_DATABASE',
   ],
   [[], { REDIS_SENTINELS: closedAddress, REDIS_DATABASE_INDEX: '2' }, 'cannot apply REDIS_DATABASE_INDEX'],
+  [[], { REDIS_SENTINELS: closedAddress, REDIS_DATABASE: '"2"' }, 'cannot apply REDIS_DATABASE'],
   [[], { REDIS_SENTINELS: closedAddress, REDIS_DB: '0' }, accepted],
   [[], { REDIS_SENTINELS: closedAddress, REDIS_URL: 'redis://localhost/2' }, accepted],
   [[], { SWITCHMASTER_SENTINEL: closedAddress, REDIS_HOST: '127.0.0.1', REDIS_DB: '2' }, accepted],

@@ -103,8 +103,9 @@ export function registerProxy(program: Command, context: Context): void {
 
 /** The clients of a proxy start in database 0, and would overwrite the keys there. */
 function refuseDatabase(env: Environment): void {
-  const foreign = foreignVariablesIn(env).flatMap((one) => (one.topic === 'db' ? one.name : []));
-  const name = [...envVarNamesFor('database'), ...foreign].find((one) => Number(env[one]) > 0);
+  const own = envVarNamesFor('database').map((name) => ({ name, text: env[name] }));
+  const foreign = foreignVariablesIn(env).filter(({ topic }) => topic === 'db');
+  const name = [...own, ...foreign].find(({ text }) => Number(text) > 0)?.name;
   if (name !== undefined)
     throw new UsageError(
       `the proxy cannot apply ${name}. Unset it for the proxy, and select the database in each client`,

@@ -57,6 +57,10 @@ it.each([
   ['URL=redis://r1/3?connectTimeout=5000 SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
   ['URL=redis://r1:6379?timeout=1&db=3 SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
   ['URL=redis://r1:6380?ssl=true SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
+  ['URL="rediss://r1" SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
+  ['URL=tls://r1:6380 SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
+  ['URL=tcp://r1:6379?database=2 SENTINELS=s1', 'REDIS_SENTINELS takes precedence'],
+  ['SENTINEL_URLS=rediss://s1,rediss://s2 SENTINELS=s1', 'Set REDIS_SENTINEL_TLS'],
   ['SENTINEL_URL=rediss://s1 SENTINELS=s1 SWITCHMASTER_NODE_TLS=1', 'Set REDIS_SENTINEL_TLS'],
   ['SENTINEL_URL=redis+sentinel://s1/m/2 SENTINELS=s1', 'REDIS_DB'],
   ['SENTINEL_TLS_CA_FILE=ca.pem SENTINELS=s1', 'Set REDIS_SENTINEL_TLS=1'],
@@ -76,7 +80,9 @@ describe('the words of a name', () => {
       'true',
       'ENABLE_REDIS_TLS USE_REDIS_SSL USEREDISTLS REDISTLS REDIS_USETLS TLS_REDIS REDIS__SSL__ENABLED',
     ],
-    ['5', 'REDIS_DATABASE_INDEX REDIS_DB_NUM REDIS_INDEX_DB REDISDB REDIS_DBINDEX'],
+    ['true', 'REDIS_DB_TLS REDIS_DATABASE_SSL_ENABLED REDIS_SECURE_TLS REDIS_DB_SECURE'],
+    ['rediss', 'REDIS_URL_SCHEME REDIS_TLS_SCHEME REDIS_DB_PROTOCOL'],
+    ['5', 'REDIS_USE_DB REDIS_DATABASE_INDEX REDIS_DB_NUM REDIS_INDEX_DB REDISDB REDIS_DBINDEX'],
     ['"5"', 'REDIS_DATABASE'],
     ['ca.pem', 'REDIS_CACERT REDIS_CA REDIS_CA_FILE REDIS_SSL_CERTFILE REDIS_SSL_KEYFILE REDIS_CERTIFICATE'],
     ['rediss://r1', 'REDIS_TLS_URL REDIS_URI REDISURL REDIS_DB_URL SECURE_REDIS_URL'],
@@ -105,6 +111,9 @@ describe('the words of a name', () => {
     ['Bitnami', '6379', 'REDIS_TLS_PORT_NUMBER REDIS_PORT_NUMBER REDIS_MASTER_PASSWORD_FILE'],
     ['nothing', 'false', 'ENABLE_REDIS_TLS REDISTLS REDIS_CACERT REDIS_DATABASE_INDEX REDIS_URI'],
     ['nothing', 'redis://localhost:6379/0', 'REDIS_URI REDIS_TLS_URL'],
+    ['nothing', 'tcp://localhost:6379', 'REDIS_URI REDIS_URLS REDIS_URL_SCHEME'],
+    ['nothing', 'TLSv1.2', 'REDIS_TLS_PROTOCOL'],
+    ['nothing', '0', 'REDIS_TLS_DB REDIS_USE_DB'],
   ])('a variable for %s is left alone: %s in %s', (_, value, names) => {
     for (const name of names.split(' ')) expect(warningsOf(() => read(name, value))).toEqual([]);
   });

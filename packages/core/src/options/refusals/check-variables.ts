@@ -7,7 +7,7 @@ import { splitUrls, urlParts } from '../url-parts.ts';
 import { allowsPlainNodes, sourceIn, valueOf, variableIn } from '../variables.ts';
 import type { DeploymentEnvironment, Environment, EnvironmentKey } from '../variables.ts';
 import type { Applied, AppliedServer, Setting } from './applied.ts';
-import { foreignVariablesIn, isOff, type ForeignVariable } from './foreign-variables.ts';
+import { foreignVariablesIn, isOff, unquoted, type ForeignVariable } from './foreign-variables.ts';
 import { refuseUnapplied, type Wanted } from './refuse.ts';
 import { variableWarnings, type ReadVariables } from './variable-warnings.ts';
 import { wantedByUrl } from './wanted-by-url.ts';
@@ -116,7 +116,7 @@ function wantedByOwn(read: ReadVariables): Wanted[] {
     ...wantUser('node', 'REDIS', intendedUsername(settings)),
     ...wantUser('sentinel', 'REDIS_SENTINEL', location.url?.sentinelCredentials?.username),
     ...want('database', 'database', settings.database, otherDatabase),
-    ...(name ? wantedByUnusedUrl(name, valueOf(env, name).trim(), 'node', read) : []),
+    ...(name ? wantedByUnusedUrl(name, unquoted(valueOf(env, name)), 'node', read) : []),
   ];
 }
 

@@ -8,23 +8,23 @@ import { isOwnVariable, type Environment } from '../variables.ts';
 const words = {
   redis: 'REDIS', sentinel: 'SENTINELS?', tls: 'TLS|SSL', secure: 'SECURE', use: 'USE|ENABLED?|REQUIRED?|MODE',
   scheme: 'SCHEME|PROTOCOL', ca: 'CA', cert: 'CERTS?|CERTIFICATE', key: 'KEY', file: 'FILE', path: 'PATH',
-  user: 'USER(?:NAME)?', password: 'PASSWORD', db: 'DB|DATABASE', index: 'INDEX|NUM(?:BER)?', url: 'UR[LI]',
+  user: 'USER(?:NAME)?', password: 'PASSWORD', db: 'DB|DATABASE', index: 'INDEX|NUM(?:BER)?', url: 'UR[LI]S?',
 };
 type Word = keyof typeof words;
 type Topic = 'tls' | 'scheme' | 'ca' | 'cert' | 'key' | 'anyCert' | 'user' | 'passwordFile' | 'db' | 'url';
 
 /** A name has `REDIS` and a row's `words`, in any order. It may also have the `optional` ones, and `SENTINEL`. */
 const rows: readonly { topic: Topic; words: Word[]; optional?: Word[] }[] = [
-  { topic: 'tls', words: ['tls'], optional: ['use'] },
-  { topic: 'tls', words: ['secure'], optional: ['use'] },
-  { topic: 'scheme', words: ['scheme'] },
+  { topic: 'tls', words: ['tls'], optional: ['use', 'secure', 'db'] },
+  { topic: 'tls', words: ['secure'], optional: ['use', 'db'] },
+  { topic: 'scheme', words: ['scheme'], optional: ['tls', 'url', 'db'] },
   { topic: 'ca', words: ['ca'], optional: ['tls', 'cert', 'file', 'path'] },
   { topic: 'cert', words: ['tls', 'cert'], optional: ['file', 'path'] },
   { topic: 'key', words: ['tls', 'key'], optional: ['file', 'path'] },
   { topic: 'anyCert', words: ['cert'], optional: ['file', 'path'] },
   { topic: 'user', words: ['user'] },
   { topic: 'passwordFile', words: ['password', 'file'] },
-  { topic: 'db', words: ['db'], optional: ['index'] },
+  { topic: 'db', words: ['db'], optional: ['use', 'index'] },
   { topic: 'url', words: ['url'], optional: ['tls', 'secure', 'db'] },
 ];
 
@@ -47,13 +47,17 @@ export function foreignVariablesIn(env: Environment): ForeignVariable[] {
   });
 }
 
-/** The names and values of the variables that are not empty. Docker's `--env-file` keeps the quotes around a value. */
+/** The names and values of the variables that are not empty. */
 export function variablesIn(env: Environment): (readonly [name: string, text: string])[] {
-  const unquoted = (text: string): string => text.trim().replace(/^(["'])(.*)\1$/, '$2');
   return Object.keys(env)
     .filter((name) => /REDIS|^SWITCHMASTER_/.test(name))
     .map((name) => [name, unquoted(String(env[name] ?? ''))] as const)
     .filter(([, text]) => text !== '');
+}
+
+/** Docker's `--env-file` keeps the quotes around a value. */
+export function unquoted(text: string): string {
+  return text.trim().replace(/^(["'])(.*)\1$/, '$2');
 }
 
 export function isOff(text: string): boolean {

@@ -7,7 +7,8 @@ type Origin = Pick<Wanted, 'writtenAs' | 'fix'>;
 
 /** The TLS, credentials and database of a URL that is not used. It may be in another library's format, so it is not validated. */
 export function wantedByUrl(url: unknown, origin: Origin, kind: ServerKind = 'node'): Wanted[] {
-  return (typeof url === 'string' ? splitUrls(url) : []).map(urlParts).flatMap((parts): Wanted[] => {
+  const urls = typeof url === 'string' ? splitUrls(withRedisScheme(url)) : [];
+  return urls.map(urlParts).flatMap((parts): Wanted[] => {
     // The credentials in the URL of a sentinel may be for either kind of server.
     const login = kind === 'node' ? parts.login : undefined;
     const [, username = '', password] = /^(?:([^:]*):)?(.*)$/.exec(login ?? '') ?? [];
@@ -19,6 +20,11 @@ export function wantedByUrl(url: unknown, origin: Origin, kind: ServerKind = 'no
       { ...origin, setting: 'database', value: databaseIn(parts) },
     ];
   });
+}
+
+/** Laravel and Predis write `tcp://` and `tls://`. */
+function withRedisScheme(url: string): string {
+  return url.replace(/^tcp:/i, 'redis:').replace(/^tls:/i, 'rediss:');
 }
 
 /** Applications often pass their own configuration on, with a `url` that a client with sentinels does not read. */
