@@ -62,6 +62,17 @@ it('certificates that fail verification', async () => {
   expect(rejected).toHaveLength(2);
 });
 
+it("the expiry of the doctor's own certificate is not blamed on a node", async () => {
+  const ca = selfSignedCertificate();
+  await using servers = await startCluster({ tls: issueCertificate(ca), replicas: 0, sentinels: 1 });
+  await (await servers.master()).command('CONFIG', 'SET', 'tls-auth-clients', 'optional');
+  const { cert, key } = issueCertificate(ca, { expired: true });
+  const access = { sentinel: { tls: { ca: ca.ca } }, node: { tls: { ca: ca.ca, cert, key } } };
+  const found = await findings(servers, access);
+  expect(ofRule('certificate-expiry', found)).toEqual([]);
+  expect(ofRule('certificate-name', found)[0]?.what).toContain('rejected the TLS handshake');
+});
+
 const snapshotNow = (): Promise<Snapshot> =>
   takeSnapshot(optionsFor(cluster, { sentinel: { tls: trusting }, node: { tls: trusting } }));
 const day = 24 * 60 * 60 * 1000;

@@ -22,10 +22,8 @@ function describeRejectedLogin({ code, cause }: SwitchmasterError): string | und
 function detailOf({ reason, cause }: SwitchmasterError): ConnectionFailure['detail'] {
   // A host name with several addresses fails with an error for each.
   const causes = (cause instanceof AggregateError ? cause.errors : [cause ?? {}]) as NodeJS.ErrnoException[];
-  if (reason === 'certificate')
-    return causes.some(({ code }) => /CERT_HAS_EXPIRED|CERTIFICATE_EXPIRED/.test(code ?? ''))
-      ? 'expired'
-      : undefined;
+  // The server's alert `CERTIFICATE_EXPIRED` is about the client's certificate.
+  if (causes.some(({ code }) => code === 'CERT_HAS_EXPIRED')) return 'expired';
   // Without a system call, the code comes from a DNS lookup or from TLS, and says nothing about the port.
   const isRefused = causes.some(({ code, syscall }) => syscall && closedPortCodes.has(code));
   return reason === 'disconnected' || isRefused ? 'closed' : undefined;

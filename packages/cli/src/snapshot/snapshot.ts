@@ -11,7 +11,7 @@ export interface ConnectionFailure {
    * `classify()` in connection-failure.ts explains every value.
    */
   readonly reason: 'unreachable' | 'silent' | 'busy' | 'full' | 'refused' | 'protected' | 'certificate';
-  /** `closed`: the host has refused or closed the connection. `expired`: the certificate has expired. */
+  /** `closed`: the host has refused or closed the connection. `expired`: its certificate has expired. */
   readonly detail?: 'closed' | 'expired';
   readonly message: string;
 }
