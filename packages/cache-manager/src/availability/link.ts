@@ -15,9 +15,9 @@ import { hasDiscoveryFailed, isClosed } from './resolver-status.ts';
 import { Shutdown } from './shutdown.ts';
 import {
   breakerStateOf,
-  holdsWrites,
+  defersWrites,
   initial,
-  isOutage,
+  isPaused,
   type Availability,
   type BreakerState,
 } from './state.ts';
@@ -83,11 +83,11 @@ export class Link {
 
   /** Whether commands are being sent to Redis. */
   get isAvailable(): boolean {
-    return !isOutage(this.driver.availability.state) && !this.hasEnded;
+    return !isPaused(this.driver.availability.state) && !this.hasEnded;
   }
 
-  get holdsWrites(): boolean {
-    return holdsWrites(this.driver.availability.state);
+  get defersWrites(): boolean {
+    return defersWrites(this.driver.availability.state);
   }
 
   get hasEnded(): boolean {
@@ -110,7 +110,7 @@ export class Link {
     }
     if (!this.isAvailable) this.recovery.outageBegins();
     if (effects.includes('recover')) this.recovery.start();
-    if (effects.includes('flush')) this.recovery.flush();
+    if (effects.includes('replay')) this.recovery.replaySoon();
     if (this.state !== breakerStateOf(previous.state)) this.#listener.state(this.state);
     this.queue.setGate(gateOf(this.driver.availability));
   }
@@ -166,8 +166,8 @@ export class Link {
         timeoutMs: writeTimeoutMs,
         retryMs: breaker.retryMs,
         isAvailable: () => this.isAvailable,
-        holdsWrites: () => this.holdsWrites,
-        isWritable: () => this.isAvailable && !this.holdsWrites,
+        defersWrites: () => this.defersWrites,
+        isWritable: () => this.isAvailable && !this.defersWrites,
         throwsOnErrors: () => errors.throwsOnErrors,
       },
       {
@@ -189,7 +189,7 @@ export class Link {
         driver.dispatch('disconnecting');
         await recovery.untilEnded();
         await this.waitForFailover();
-        await recovery.flushAll();
+        await recovery.replayAll();
       },
       abandoned: () => this.#options.errors.reportAbandonedDeletes(),
       ended: async () => {

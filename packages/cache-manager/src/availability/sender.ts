@@ -121,7 +121,7 @@ export class Sender {
 
   #isSignOfOutage(error: unknown): boolean {
     if (isSwitchmasterError(error) && error.code === 'HOLD_LIMIT') return false;
-    return !isPermanentServerError(error) && !(error instanceof NotSentError && this.#link.holdsWrites);
+    return !isPermanentServerError(error) && !(error instanceof NotSentError && this.#link.defersWrites);
   }
 
   #suspect(error: unknown): void {

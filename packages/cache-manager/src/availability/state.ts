@@ -21,12 +21,12 @@ export type Service =
  * - `down`: the client has lost its connection, or commands keep failing. A recovery starts at `retryAt`.
  * - `recovering`: the store looks for lost changes, and deletes the stale keys.
  */
-export type Outage =
+export type Pause =
   | { readonly name: 'held'; readonly next: Service }
   | { readonly name: 'down'; readonly next: Service; readonly retryMs: number; readonly retryAt: number }
   | { readonly name: 'recovering'; readonly next: Service; readonly retryMs: number };
 
-export type State = Service | Outage;
+export type State = Service | Pause;
 
 /** No timeout runs before `until`. */
 export interface Suspension {
@@ -55,21 +55,21 @@ export const initial: Availability = {
   plannedAt: -Infinity,
 };
 
-export function isOutage(state: State): state is Outage {
-  return 'next' in state;
+export function isPaused(state: State): state is Pause {
+  return state.name === 'held' || state.name === 'down' || state.name === 'recovering';
 }
 
-/** The service that applies now, or will after the outage. */
+/** The service that applies now, or will after the pause. */
 export function serviceOf(state: State): Service {
-  return isOutage(state) ? state.next : state;
+  return isPaused(state) ? state.next : state;
 }
 
-export function holdsWrites(state: State): boolean {
+export function defersWrites(state: State): boolean {
   const { name } = serviceOf(state);
   return name === 'preparing' || name === 'few-replicas';
 }
 
 export function breakerStateOf(state: State): BreakerState {
-  if (!isOutage(state)) return 'closed';
+  if (!isPaused(state)) return 'closed';
   return state.name === 'recovering' ? 'recovering' : 'open';
 }

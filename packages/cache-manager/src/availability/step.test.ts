@@ -52,7 +52,7 @@ const histories: Record<string, History> = {
     [1000, 'hold-for-replicas', 'recovering'],
     [1005, 'recovered', 'few-replicas'],
     [1006, 'prepare', 'few-replicas'],
-    [6000, 'release', 'sets-first until 7000; flush'],
+    [6000, 'release', 'sets-first until 7000; replay'],
   ],
   'a hold for replicas ends a hold of all traffic': [
     [0, 'hold', 'held'],
@@ -62,7 +62,7 @@ const histories: Record<string, History> = {
   'no hold follows the first event': [
     [0, 'prepare', 'preparing until 500'],
     [100, 'prepare', 'preparing until 500'],
-    [500, 'tick', 'sets-first until 1500; flush'],
+    [500, 'tick', 'sets-first until 1500; replay'],
   ],
   'no hold follows the first event, and the connection is lost meanwhile': [
     [0, 'prepare', 'preparing until 500'],

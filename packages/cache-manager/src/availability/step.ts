@@ -1,4 +1,4 @@
-import { holdsWrites, isOutage, serviceOf, type Availability, type Service, type State } from './state.ts';
+import { defersWrites, isPaused, serviceOf, type Availability, type Service, type State } from './state.ts';
 
 export type Input =
   // The resolver. Its first master is `discovered`, and `replaced` means that the store now follows another resolver.
@@ -29,9 +29,9 @@ export type Input =
 /**
  * - `change-master`: resend the commands in flight, and have the next recovery look for lost changes.
  * - `recover`: start a recovery, which replaces any that is running.
- * - `flush`: delete the stale keys, because writes are sent again.
+ * - `replay`: delete the stale keys, because writes are sent again.
  */
-export type Effect = 'change-master' | 'recover' | 'flush';
+export type Effect = 'change-master' | 'recover' | 'replay';
 
 export interface BreakerSettings {
   /** The number of consecutive failures that opens the breaker. */
@@ -64,11 +64,11 @@ export function step(current: Availability, input: Input, now: number, settings:
   const { state } = current;
   switch (input) {
     case 'prepare':
-      if (isOutage(state) || holdsWrites(state)) return [current];
+      if (isPaused(state) || defersWrites(state)) return [current];
       return [suspend({ ...current, state: { name: 'preparing', until: now + maxPrepareMs } }, now)];
     case 'hold':
       // After a crash or a hang, the breaker is already open, and operations keep failing fast.
-      return [hold(isOutage(state) ? current : suspend({ ...current, plannedAt: now }, now))];
+      return [hold(isPaused(state) ? current : suspend({ ...current, plannedAt: now }, now))];
     case 'hold-for-minority':
       return [hold(current)];
     case 'hold-for-replicas':
@@ -128,23 +128,23 @@ function hold(current: Availability): Availability {
 
 function release(current: Availability, context: Context): Step {
   const { state } = current;
-  if (state.name !== 'held' && !holdsWrites(state)) return [current];
+  if (state.name !== 'held' && !defersWrites(state)) return [current];
   const [next, ...effects] = continueWith(afterHold, current, context);
-  return isOutage(next.state) ? [next, ...effects] : [next, 'flush'];
+  return isPaused(next.state) ? [next, ...effects] : [next, 'replay'];
 }
 
-/** Ends a hold, but no other outage. */
+/** Ends a hold, but no other pause. */
 function continueWith(service: Service, current: Availability, context: Context): Step {
   const { state } = current;
   if (state.name === 'held') return recover(current, service, context);
-  if (isOutage(state)) return [{ ...current, state: { ...state, next: service } }];
+  if (isPaused(state)) return [{ ...current, state: { ...state, next: service } }];
   return [serve(current, service, context.now)];
 }
 
 function serve(current: Availability, service: Service, now: number): Availability {
   const state: State =
     service.name === 'sets-first' ? { ...service, until: service.until ?? now + setsFirstMs } : service;
-  const suspension = current.suspension && { ...current.suspension, endsAtSuccess: !holdsWrites(state) };
+  const suspension = current.suspension && { ...current.suspension, endsAtSuccess: !defersWrites(state) };
   return { ...current, state, failures: 0, suspension };
 }
 
@@ -172,7 +172,7 @@ function succeeded(current: Availability): Availability {
 
 /** Commands that were in flight when an outage began can fail much later. Those failures are ignored. */
 function failed(current: Availability, { failures, retryMs, now }: Context): Availability {
-  if (isOutage(current.state)) return current;
+  if (isPaused(current.state)) return current;
   const count = current.failures + 1;
   return count >= failures ? goDown(current, retryMs, now) : { ...current, failures: count };
 }

@@ -88,7 +88,7 @@ export class Backend {
         closed: () => this.#release(),
       },
     );
-    this.link.recovery.flush();
+    this.link.recovery.replaySoon();
     this.sender = new Sender(this.link, errors);
     this.entries = {
       ...shared,

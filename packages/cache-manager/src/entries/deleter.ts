@@ -23,7 +23,7 @@ export class EntryDeleter {
   delete(names: readonly string[], prefix: string): Promise<boolean> {
     const { journal, memory, sender, writeTimeoutMs } = this.#options;
     for (const name of names) memory?.deleted(name);
-    const call = { prefix, start: journal.stale.nextStart() };
+    const call = { prefix, sequence: journal.stale.nextSequence() };
     return sender.requestFor(['UNLINK', ...names], writeTimeoutMs, (reply) =>
       this.#record(names, call, reply),
     );
@@ -40,7 +40,7 @@ export class EntryDeleter {
   /** Resolves with `true` if the keys were deleted, and with `false` if the journal will delete them. */
   async deleteRange(prefix: string, glob: string): Promise<boolean> {
     const { memory, link, sender, errors, journal } = this.#options;
-    const range = { prefix, glob, start: journal.stale.nextStart() };
+    const range = { prefix, glob, sequence: journal.stale.nextSequence() };
     memory?.clear();
     return await sender.track(async () => {
       const failure = await this.#scanAndDelete(range);
@@ -48,7 +48,7 @@ export class EntryDeleter {
       memory?.clear();
       if (!failure) return true;
       if (!journal.stale.addFailedRange(range)) throw tooManyPatternsError(failure.toError());
-      link.recovery.flush();
+      link.recovery.replaySoon();
       errors.throwIfEnabled(failure);
       return false;
     });
@@ -75,7 +75,7 @@ export class EntryDeleter {
     if (!(reply instanceof Failure)) {
       const now = clock.now();
       for (const name of entries) {
-        journal.stale.remove(name, call.start);
+        journal.stale.remove(name, call.sequence);
         journal.recent.deleted(name, call, now);
       }
       return Number(reply) > 0;
@@ -83,7 +83,7 @@ export class EntryDeleter {
     for (const name of entries) journal.stale.addFailed(name, call);
     // A read may have returned the value while the delete was pending.
     for (const name of names) memory?.deleted(name);
-    link.recovery.flush();
+    link.recovery.replaySoon();
     errors.throwIfEnabled(reply);
     return false;
   }

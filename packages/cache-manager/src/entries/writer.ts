@@ -17,6 +17,7 @@ export interface Write {
 interface PendingWrite {
   readonly write: Write;
   readonly command: Command;
+  /** Whether it follows a miss: see `Misses`. */
   readonly isFill: boolean;
 }
 
@@ -37,7 +38,7 @@ export class EntryWriter {
   write(write: Write, prefix: string): Promise<boolean> {
     const { journal, sender, errors, writeTimeoutMs } = this.#options;
     if (isTagCounter(write.name)) return sender.track(() => this.#raiseCounter(write));
-    const call = { prefix, start: journal.stale.nextStart() };
+    const call = { prefix, sequence: journal.stale.nextSequence() };
     const pending = this.#begin(write);
     const finish = (reply: unknown): boolean => {
       const hasSucceeded = this.#end(pending, call, reply);
@@ -52,7 +53,7 @@ export class EntryWriter {
     if (writes.some(({ name }) => isTagState(name)))
       return await Promise.all(writes.map((write) => this.write(write, prefix)));
     const { journal, sender } = this.#options;
-    const call = { prefix, start: journal.stale.nextStart() };
+    const call = { prefix, sequence: journal.stale.nextSequence() };
     return await sender.track(() =>
       inBatches(writes, maxKeysPerCommand, (batch) => this.#writeBatch(batch, call)),
     );
@@ -95,8 +96,8 @@ export class EntryWriter {
     if (reply instanceof Failure) this.#failed(write, call);
     // The fill has found a value, and counts as having run just before the write of that value.
     else if (isFill && reply === null) memory?.deleted(name);
-    else recent.written(name, call, command[2] ?? '', stale.remove(name, call.start), clock.now());
-    if (stale.isDeletable(name) || reply instanceof Failure) link.recovery.flush();
+    else recent.written(name, call, command[2] ?? '', stale.remove(name, call.sequence), clock.now());
+    if (stale.isDeletable(name) || reply instanceof Failure) link.recovery.replaySoon();
     return !(reply instanceof Failure);
   }
 
@@ -115,7 +116,7 @@ export class EntryWriter {
     const { journal, link, errors, memory } = this.#options;
     const { stale, recent } = journal;
     const { name, value } = write;
-    const start = stale.nextStart();
+    const sequence = stale.nextSequence();
     memory?.deleted(name);
     const reply = await this.#tagCounters.raise(this.#toSet(write));
     // A read may have returned the previous version meanwhile.
@@ -123,13 +124,13 @@ export class EntryWriter {
     // A counter in a custom format cannot be raised, and writing it again could lower it.
     const canRepeat = versionOf(value) !== undefined;
     if (!(reply instanceof Failure)) {
-      stale.counters.remove(name, start);
+      stale.counters.remove(name, sequence);
       if (canRepeat) recent.raised(name, clock.now());
       return true;
     }
-    if (canRepeat && stale.counters.hasCapacityFor(name)) stale.counters.add(name, stale.nextStart());
+    if (canRepeat && stale.counters.hasCapacityFor(name)) stale.counters.add(name, stale.nextSequence());
     else errors.reportAbandonedTag();
-    link.recovery.flush();
+    link.recovery.replaySoon();
     errors.throwIfEnabled(reply);
     return false;
   }

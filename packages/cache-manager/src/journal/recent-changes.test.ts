@@ -4,7 +4,7 @@ import { hashOf, KeyFilter } from './key-filter.ts';
 import { maxPatterns } from './range.ts';
 import { RecentChanges, type UnprovenChanges } from './recent-changes.ts';
 
-const at = (start: number, prefix = 'n::'): Call => ({ prefix, start });
+const at = (sequence: number, prefix = 'n::'): Call => ({ prefix, sequence });
 
 const create = (maxKeys = 3): RecentChanges => new RecentChanges(maxKeys, () => false);
 
@@ -62,7 +62,7 @@ it('remembers the period of the delete that writes have replaced', () => {
   const recent = create();
   recent.deleted('a', at(1), 0);
   recent.endPeriod();
-  for (const start of [2, 3]) recent.written('a', at(start), 'value', false, 0);
+  for (const sequence of [2, 3]) recent.written('a', at(sequence), 'value', false, 0);
   recent.written('stale', at(4), 'value', true, 0);
   recent.written('other', at(5), 'value', false, 0);
   expect(recent.after(0).writes.map(([, { deletedIn }]) => deletedIn)).toEqual([1, 2, 0]);
@@ -70,8 +70,8 @@ it('remembers the period of the delete that writes have replaced', () => {
 
 it('keeps only hashes beyond maxKeys, each in its own period', () => {
   const recent = create(1);
-  for (const [start, key] of ['a', 'b', 'c'].entries()) {
-    recent.written(key, at(start), 'value', false, 0);
+  for (const [sequence, key] of ['a', 'b', 'c'].entries()) {
+    recent.written(key, at(sequence), 'value', false, 0);
     recent.endPeriod();
   }
   expect(recent.after(1).unnamed).toEqual([{ type: 'write', ...at(1), hashes: [hashOf('b')] }]);
@@ -80,7 +80,8 @@ it('keeps only hashes beyond maxKeys, each in its own period', () => {
 it('keeps 16 MiB of the newest values', () => {
   const recent = create(100);
   const megabyte = 'x'.repeat(500_000);
-  for (let start = 1; start <= 32; start++) recent.written(`${start}`, at(start), megabyte, false, 0);
+  for (let sequence = 1; sequence <= 32; sequence++)
+    recent.written(`${sequence}`, at(sequence), megabyte, false, 0);
   recent.written('large', at(33), megabyte.repeat(9), false, 0);
   const kept = recent.after(0).writes.filter(([, { value }]) => value !== undefined);
   expect(kept.map(([key]) => Number(key))).toEqual(Array.from({ length: 16 }, (_, index) => 17 + index));
@@ -88,7 +89,7 @@ it('keeps 16 MiB of the newest values', () => {
 
 it('keeps a clear() and every filter, however many patterns follow', () => {
   const recent = create();
-  const ranges = [at(1), ...[2, 3].map((start) => ({ ...at(start), filter: new KeyFilter() }))];
+  const ranges = [at(1), ...[2, 3].map((sequence) => ({ ...at(sequence), filter: new KeyFilter() }))];
   for (const range of ranges) recent.cleared(range, 0);
   for (let id = 0; id < 2 * maxPatterns; id++) recent.cleared({ ...at(4), glob: `${id}` }, 0);
   expect(recent.after(0).ranges.slice(0, 3)).toEqual(ranges);

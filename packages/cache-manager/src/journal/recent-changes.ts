@@ -30,7 +30,7 @@ export interface UnnamedChanges {
   readonly type: 'delete' | 'write';
   readonly prefix: string;
   /** That of the latest call. */
-  start: number;
+  sequence: number;
   readonly hashes: number[];
 }
 
@@ -71,7 +71,7 @@ export class RecentChanges {
     this.#isOnlyCopy = isOnlyCopy;
     this.#deletes = new RecentKeys(maxKeys, (key, change) => this.#keepHash('delete', key, change));
     this.#writes = new RecentKeys(maxKeys, (key, write) => {
-      this.#lastForgottenWrite = Math.max(this.#lastForgottenWrite, write.call.start);
+      this.#lastForgottenWrite = Math.max(this.#lastForgottenWrite, write.call.sequence);
       this.#keepHash('write', entryOfRecord(key) ?? key, write);
     });
     this.#counters = new RecentKeys(maxKeys);
@@ -94,7 +94,7 @@ export class RecentChanges {
   /** @param replacesStale Whether the key was waiting for its deletion. */
   written(key: string, call: Call, value: string, replacesStale: boolean, now: number): void {
     const [lastWrite, lastDelete] = [this.#writes.get(key), this.#deletes.get(key)];
-    if (((lastWrite ?? lastDelete)?.call.start ?? 0) > call.start) return;
+    if (((lastWrite ?? lastDelete)?.call.sequence ?? 0) > call.sequence) return;
     if (lastDelete) this.#deletes.take(key);
     const period = this.#periodAt(now);
     const deletedIn = lastDelete?.period.number ?? lastWrite?.deletedIn ?? 0;
@@ -104,7 +104,7 @@ export class RecentChanges {
   }
 
   deleted(key: string, call: Call, now: number): void {
-    if (((this.#writes.get(key) ?? this.#deletes.get(key))?.call.start ?? 0) > call.start) return;
+    if (((this.#writes.get(key) ?? this.#deletes.get(key))?.call.sequence ?? 0) > call.sequence) return;
     this.#writes.take(key);
     this.#deletes.set(key, { call, period: this.#periodAt(now) });
   }
@@ -119,14 +119,14 @@ export class RecentChanges {
     this.#counters.set(counter, this.#periodAt(now));
   }
 
-  /** Whether the latest change of `key` is a write that was called after `start`. */
-  isWrittenAfter(key: string, start: number): boolean {
-    return (this.#writes.get(key)?.call.start ?? 0) > start;
+  /** Whether the latest change of `key` is a write that was called after `sequence`. */
+  isWrittenAfter(key: string, sequence: number): boolean {
+    return (this.#writes.get(key)?.call.sequence ?? 0) > sequence;
   }
 
   /** Whether {@link isWrittenAfter} may miss a write, because too many have followed it. */
-  hasForgottenWritesAfter(start: number): boolean {
-    return this.#lastForgottenWrite > start;
+  hasForgottenWritesAfter(sequence: number): boolean {
+    return this.#lastForgottenWrite > sequence;
   }
 
   /** Ends the current period, and returns the number of the last one. */
@@ -175,12 +175,12 @@ export class RecentChanges {
   }
 
   /** A burst of changes can be larger than `maxKeys`, and a crash can lose all of it. */
-  #keepHash(type: UnnamedChanges['type'], key: string, { call: { prefix, start }, period }: Change): void {
+  #keepHash(type: UnnamedChanges['type'], key: string, { call: { prefix, sequence }, period }: Change): void {
     // Hashes would also match other keys.
     if (this.#isOnlyCopy() || period.number <= this.#lastSafePeriod) return;
     let changes = period.unnamed.find((other) => other.type === type && other.prefix === prefix);
-    if (!changes) period.unnamed.push((changes = { type, prefix, start, hashes: [] }));
-    changes.start = Math.max(changes.start, start);
+    if (!changes) period.unnamed.push((changes = { type, prefix, sequence, hashes: [] }));
+    changes.sequence = Math.max(changes.sequence, sequence);
     changes.hashes.push(hashOf(key));
   }
 }

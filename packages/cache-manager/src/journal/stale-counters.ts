@@ -1,7 +1,7 @@
 /** The counters of Cacheable's tags that have to be raised again. Deleting one would make invalidated entries valid. */
 export class StaleCounters {
   readonly #max: number;
-  /** Maps each counter to the `start` from which a call replaces its failure. */
+  /** Maps each counter to the `sequence` from which a call replaces its failure. */
   readonly #counters = new Map<string, number>();
 
   constructor(max: number) {
@@ -24,12 +24,12 @@ export class StaleCounters {
     return this.#counters.size < this.#max || this.#counters.has(name);
   }
 
-  add(name: string, start: number): void {
-    this.#counters.set(name, start);
+  add(name: string, sequence: number): void {
+    this.#counters.set(name, sequence);
   }
 
-  /** Records the success of the call at `start`. */
-  remove(name: string, start: number): void {
-    if ((this.#counters.get(name) ?? Infinity) <= start) this.#counters.delete(name);
+  /** Records the success of the call at `sequence`. */
+  remove(name: string, sequence: number): void {
+    if ((this.#counters.get(name) ?? Infinity) <= sequence) this.#counters.delete(name);
   }
 }

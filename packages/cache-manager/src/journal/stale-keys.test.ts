@@ -3,7 +3,7 @@ import type { Call } from './call.ts';
 import { createJournal, type Journal } from './journal.ts';
 import type { StaleKeys } from './stale-keys.ts';
 
-const at = (start: number, prefix = 'n::'): Call => ({ prefix, start });
+const at = (sequence: number, prefix = 'n::'): Call => ({ prefix, sequence });
 
 function create({ maxKeys = 3, isOnlyCopy = false } = {}): Journal {
   return createJournal({ maxKeys, windowMs: 1000 }, () => isOnlyCopy);
@@ -16,8 +16,8 @@ async function staleOf(stale: StaleKeys, names: string): Promise<string> {
   return found;
 }
 
-function failAll(stale: StaleKeys, names: string, start = 1): void {
-  for (const name of names) stale.addFailed(`n::${name}`, at(start));
+function failAll(stale: StaleKeys, names: string, sequence = 1): void {
+  for (const name of names) stale.addFailed(`n::${name}`, at(sequence));
 }
 
 describe('a key', () => {
@@ -25,16 +25,16 @@ describe('a key', () => {
     ['an earlier call', 1, 'a'],
     ['its replay', 2, ''],
     ['a later call', 3, ''],
-  ])('after the success of %s', async (_, start, expected) => {
+  ])('after the success of %s', async (_, sequence, expected) => {
     const { stale } = create();
     failAll(stale, 'a', 2);
-    stale.remove('n::a', start);
+    stale.remove('n::a', sequence);
     expect(await staleOf(stale, 'ab')).toBe(expected);
   });
 
   it('waits for its latest failed call, in whatever order they have failed', async () => {
     const { stale } = create();
-    for (const start of [3, 1]) failAll(stale, 'a', start);
+    for (const sequence of [3, 1]) failAll(stale, 'a', sequence);
     stale.remove('n::a', 2);
     expect(await staleOf(stale, 'a')).toBe('a');
   });
@@ -61,10 +61,10 @@ describe('a range', () => {
   it.each([
     ['an earlier scan', 1, 'a'],
     ['a later scan', 3, ''],
-  ])('after %s', async (_, start, expected) => {
+  ])('after %s', async (_, sequence, expected) => {
     const { stale } = create();
     stale.addRange(at(2));
-    stale.removeRange(at(start));
+    stale.removeRange(at(sequence));
     expect([await staleOf(stale, 'a'), await stale.includes('nn::a')]).toEqual([expected, false]);
   });
 

@@ -25,7 +25,7 @@ export class StaleKeys {
   readonly #pendingWrites = new Map<string, number>();
   /** Those of `#ranges`. The array is replaced instead of changed, because a deferred search may still use it. */
   #matchers: readonly Matcher[] | undefined;
-  #lastStart = 0;
+  #lastSequence = 0;
 
   constructor(maxKeys: number, writes: Writes, isOnlyCopy: () => boolean) {
     this.counters = new StaleCounters(maxKeys);
@@ -39,14 +39,14 @@ export class StaleKeys {
     return this.#keys.size + this.#ranges.size + this.counters.size;
   }
 
-  /** The `start` of the latest call. */
-  get lastStart(): number {
-    return this.#lastStart;
+  /** The `sequence` of the latest call. */
+  get lastSequence(): number {
+    return this.#lastSequence;
   }
 
-  /** Returns the `start` of a call that begins now. */
-  nextStart(): number {
-    return ++this.#lastStart;
+  /** Returns the `sequence` of a call that begins now. */
+  nextSequence(): number {
+    return ++this.#lastSequence;
   }
 
   /** Whether the value of `key` in Redis may be stale at the time of the call. */
@@ -68,13 +68,15 @@ export class StaleKeys {
 
   /** Makes `key` stale, unless a write that followed `call` has succeeded. */
   add(key: string, call: Call): void {
-    const hasLaterFailure = (this.#keys.get(key)?.start ?? 0) > call.start;
-    if (!hasLaterFailure && !this.#writes.isWrittenAfter(key, call.start)) this.#keys.set(key, call);
+    const hasLaterFailure = (this.#keys.get(key)?.sequence ?? 0) > call.sequence;
+    if (!hasLaterFailure && !this.#writes.isWrittenAfter(key, call.sequence)) this.#keys.set(key, call);
   }
 
-  /** Records the success of the call at `start`. Returns whether that has ended the staleness of `key`. */
-  remove(key: string, start: number): boolean {
-    return this.#keys.size > 0 && (this.#keys.get(key)?.start ?? Infinity) <= start && this.#keys.delete(key);
+  /** Records the success of the call at `sequence`. Returns whether that has ended the staleness of `key`. */
+  remove(key: string, sequence: number): boolean {
+    return (
+      this.#keys.size > 0 && (this.#keys.get(key)?.sequence ?? Infinity) <= sequence && this.#keys.delete(key)
+    );
   }
 
   /** Like {@link addRange}. Returns `false` if there is no capacity for another pattern. */
@@ -89,7 +91,7 @@ export class StaleKeys {
   addRange(added: Range): void {
     const earlier = this.#ranges.get(idOf(added))?.range;
     if (added.filter && added.filter !== earlier?.filter) earlier?.filter?.addAll(added.filter);
-    const range = { ...(earlier ?? added), start: Math.max(added.start, earlier?.start ?? 0) };
+    const range = { ...(earlier ?? added), sequence: Math.max(added.sequence, earlier?.sequence ?? 0) };
     this.#ranges.set(idOf(range), { range, matches: this.matcherOf(range) });
     this.#matchers = undefined;
   }
@@ -97,7 +99,7 @@ export class StaleKeys {
   /** Records that a scan has deleted `range`. A filter that has grown meanwhile stays. */
   removeRange(range: Range): void {
     const stale = this.#ranges.get(idOf(range))?.range;
-    if (stale !== range && (range.filter || (stale?.start ?? 0) > range.start)) return;
+    if (stale !== range && (range.filter || (stale?.sequence ?? 0) > range.sequence)) return;
     this.#ranges.delete(idOf(range));
     this.#matchers = undefined;
   }
@@ -105,9 +107,10 @@ export class StaleKeys {
   /** Matches the keys of `range`, except those that a later call has written. */
   matcherOf(range: Range): Matcher {
     const matches = matcherOf(range);
-    const { start } = range;
-    const mayDeleteAny = (): boolean => !(this.#isOnlyCopy() && this.#writes.hasForgottenWritesAfter(start));
-    return (key) => matches(key) && !this.#writes.isWrittenAfter(key, start) && mayDeleteAny();
+    const { sequence } = range;
+    const mayDeleteAny = (): boolean =>
+      !(this.#isOnlyCopy() && this.#writes.hasForgottenWritesAfter(sequence));
+    return (key) => matches(key) && !this.#writes.isWrittenAfter(key, sequence) && mayDeleteAny();
   }
 
   ranges(): Range[] {
@@ -141,15 +144,15 @@ export class StaleKeys {
   }
 
   #moveToFilter(prefix: string): void {
-    const empty = { prefix, start: 0, filter: new KeyFilter() };
+    const empty = { prefix, sequence: 0, filter: new KeyFilter() };
     const { filter = empty.filter } = this.#ranges.get(idOf(empty))?.range ?? {};
-    let start = 0;
+    let sequence = 0;
     for (const [key, call] of this.#keys) {
       if (!key.startsWith(prefix)) continue;
       filter.add(key);
-      start = Math.max(start, call.start);
+      sequence = Math.max(sequence, call.sequence);
       this.#keys.delete(key);
     }
-    this.addRange({ prefix, start, filter });
+    this.addRange({ prefix, sequence, filter });
   }
 }

@@ -150,6 +150,7 @@ export class SwitchmasterStore {
 
   /**
    * Resolves with `false` if it has failed. The previous value is then invalidated, unless `throwOnErrors` is set.
+   * Without that option, a write that follows a miss and has to wait does not replace another process's value.
    *
    * @param ttl In milliseconds. `Infinity` means no expiry; 0 or less deletes the key. The default is `ttlMs` if no Keyv
    * uses the store, and otherwise no expiry.

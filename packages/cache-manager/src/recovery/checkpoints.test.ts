@@ -9,7 +9,7 @@ const checkpoints: Checkpoint[] = [100, 200].map((offset, at) => ({
 }));
 
 it.each([
-  ['the same master', 'old', none, Infinity, 'unknown'],
+  ['the same master', 'old', none, Infinity, 'same'],
   ['a replica that had everything', 'new', { id: 'old', offset: 200 }, 2, 'promoted'],
   ['a replica that lacked one byte', 'new', { id: 'old', offset: 199 }, 1, 'promoted'],
   ['a replica that was far behind', 'new', { id: 'old', offset: 99 }, 0, 'promoted'],

@@ -27,11 +27,12 @@ export function parsePosition(info: string): Position | 'replica' | undefined {
 /**
  * How the master's replication history relates to that of the checkpoints:
  *
+ * - `same`: the ID has not changed.
  * - `promoted`: the ID has changed, and the master knows how much of the previous history it has.
  * - `restarted`: the ID has changed, and the master does not know that.
- * - `unknown`: there is no evidence of a change.
+ * - `unknown`: there is no checkpoint, or the master reports no ID.
  */
-export type History = 'promoted' | 'restarted' | 'unknown';
+export type History = 'same' | 'promoted' | 'restarted' | 'unknown';
 
 export interface Evidence {
   /** The last period that the master provably has. */
@@ -46,7 +47,7 @@ export function evidenceOf(checkpoints: readonly Checkpoint[], position: Positio
   const { id, previous } = position;
   // Every promotion and restart changes the ID, so the client has only reconnected. The oldest checkpoint decides,
   // because a poll can reach a restarted master before the store learns of the restart.
-  if (oldest.position.id === id) return { covered: Infinity, history: 'unknown' };
+  if (oldest.position.id === id) return { covered: Infinity, history: 'same' };
   const ofPrevious = checkpoints.filter((checkpoint) => checkpoint.position.id === previous.id);
   const reached = ofPrevious.findLast((checkpoint) => checkpoint.position.offset <= previous.offset);
   return { covered: reached?.period ?? 0, history: ofPrevious.length > 0 ? 'promoted' : 'restarted' };

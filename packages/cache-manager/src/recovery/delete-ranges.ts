@@ -38,12 +38,12 @@ async function deleteWithin(
   const { stale, recent } = journal;
   const matchers = ranges.map((range) => stale.matcherOf(range));
   const glob = ranges.length === 1 ? ranges[0]?.glob : undefined;
-  const call = { prefix, start: Math.max(...ranges.map(({ start }) => start)) };
+  const call = { prefix, sequence: Math.max(...ranges.map(({ sequence }) => sequence)) };
   for await (const page of scan({ prefix, glob }, () => options)) {
     const matching: string[] = [];
     for (const key of page) if (await matchesAny(matchers, key)) matching.push(key);
     // A write can succeed while the keys are compared.
-    const keys = matching.filter((key) => !recent.isWrittenAfter(key, call.start));
+    const keys = matching.filter((key) => !recent.isWrittenAfter(key, call.sequence));
     const written = keys.filter((key) => stale.isBeingWritten(key));
     const others = keys.filter((key) => !stale.isBeingWritten(key));
     // These are deleted later, unless their writes replace the old values.

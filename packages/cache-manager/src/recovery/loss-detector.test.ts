@@ -9,7 +9,7 @@ beforeEach(useFakeClock);
 afterEach(useRealClock);
 
 const windowMs = 1000;
-const call = { prefix: '', start: 1 };
+const call = { prefix: '', sequence: 1 };
 const oldMaster = (offset: number): string => `role:master\nmaster_replid:old\nmaster_repl_offset:${offset}`;
 const promotedAt = (offset: number): string =>
   `role:master\nmaster_replid:new\nmaster_replid2:old\nsecond_repl_offset:${offset + 1}`;

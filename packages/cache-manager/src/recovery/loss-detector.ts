@@ -54,11 +54,12 @@ export class LossDetector {
     if (!this.#mayHaveNewMaster && !this.#isClosed) void this.#poll(true);
   }
 
+  /** The time for which a master lacks replicas does not count towards `windowMs`. */
   replied(now: number): void {
-    this.#lastReplyAt = now;
+    if (this.#options.isWritable()) this.#lastReplyAt = now;
   }
 
-  /** `resolver` and `client` report the same move, in this order. */
+  /** A lossless move is `resolver`, then {@link moveWasLossless}, and then `client`. That leaves nothing unproven. */
   masterMayHaveChanged(sign: 'resolver' | 'client' | 'disconnect'): void {
     this.#mayHaveNewMaster = true;
     if (sign !== 'client' || !this.#wasMoveLossless) this.#unprovenMoves++;
@@ -141,7 +142,7 @@ export class LossDetector {
   }
 
   async #poll(isUrgent = false): Promise<void> {
-    const { journal, windowMs, isAvailable, isWritable } = this.#options;
+    const { journal, windowMs, isAvailable } = this.#options;
     if (this.#isPolling || !isAvailable()) return;
     const period = journal.recent.endPeriod();
     this.#isPolling = true;
@@ -149,7 +150,7 @@ export class LossDetector {
     this.#isPolling = false;
     if (position === 'unavailable') return;
     const at = clock.now();
-    if (isWritable()) this.replied(at);
+    this.replied(at);
     this.#lastPoll = { at, period };
     if (!position) return;
     this.#checkpoints = this.#checkpoints.filter((earlier) => earlier.at >= this.#lastReplyAt - windowMs);

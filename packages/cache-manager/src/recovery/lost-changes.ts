@@ -33,21 +33,21 @@ export function verdictOf(
 export function repeatInvalidations({ stale }: Journal, changes: UnprovenChanges): void {
   for (const [key, call] of changes.deletes) stale.add(key, call);
   for (const range of changes.ranges) stale.addRange(range);
-  for (const name of changes.counters) stale.counters.add(name, stale.nextStart());
+  for (const name of changes.counters) stale.counters.add(name, stale.nextSequence());
 }
 
 /** Makes the keys stale of which only a hash is left, and so no value. */
 export function judgeUnnamed(journal: Journal, changes: readonly UnnamedChanges[], history: History): void {
   for (const prefix of new Set(changes.map((one) => one.prefix))) {
     const filter = new KeyFilter();
-    let start = 0;
+    let sequence = 0;
     for (const one of changes.filter((other) => other.prefix === prefix)) {
       if (one.type === 'write') for (const hash of one.hashes) journal.unstored.addHash(hash);
       if (one.type === 'write' && verdictOf(history, false, false) === 'keep') continue;
       for (const hash of one.hashes) filter.addHash(hash);
-      start = Math.max(start, one.start);
+      sequence = Math.max(sequence, one.sequence);
     }
-    if (start > 0) journal.stale.addRange({ prefix, start, filter });
+    if (sequence > 0) journal.stale.addRange({ prefix, sequence, filter });
   }
 }
 

@@ -5,18 +5,18 @@ import { Replayer, type ReplayerOptions, type ReplayResult } from './replayer.ts
 
 export interface RecoveryOptions extends LossDetectorOptions, Omit<ReplayerOptions, 'onRejected'> {
   readonly retryMs: number;
-  readonly holdsWrites: () => boolean;
+  readonly defersWrites: () => boolean;
 }
 
 export interface RecoveryListener {
-  /** The result of the latest recovery, or a flush that has found the master unavailable. */
+  /** The result of the latest recovery, or a replay that has found the master unavailable. */
   result(result: 'recovered' | 'unrecovered' | 'failure'): void;
   /** There are stale keys. */
   pending(): void;
   rejected(error: SwitchmasterError): void;
 }
 
-/** Deletes the stale keys: in a recovery, before the breaker closes, and in a flush while it is closed. */
+/** Deletes the stale keys: in a recovery, before the breaker closes, and again while it is closed. */
 export class Recovery {
   readonly lossDetector: LossDetector;
   readonly #options: RecoveryOptions;
@@ -24,8 +24,8 @@ export class Recovery {
   readonly #replayer: Replayer;
   #attempt = 0;
   #running: Promise<void> | undefined;
-  #isFlushing = false;
-  #flushTimer: NodeJS.Timeout | undefined;
+  #isReplaying = false;
+  #retryTimer: NodeJS.Timeout | undefined;
   #outageAt: number | undefined;
   #isClosed = false;
 
@@ -68,17 +68,17 @@ export class Recovery {
    * Deletes the stale keys in the next event-loop iteration, so that simultaneous failures are batched. The deletes
    * follow the timed-out writes on the same connection, so they also remove values that Redis stores late.
    */
-  flush(): void {
+  replaySoon(): void {
     if (!this.hasStaleKeys || this.#isClosed) return this.#outageMayEnd();
     this.outageBegins();
     this.#listener.pending();
-    if (this.#isFlushing || !this.#options.isWritable()) return;
-    this.#isFlushing = true;
-    clock.setImmediate(() => void this.#flushNow());
+    if (this.#isReplaying || !this.#options.isWritable()) return;
+    this.#isReplaying = true;
+    clock.setImmediate(() => void this.#replayNow());
   }
 
   /** Deletes the stale keys, and waits for the scans too. */
-  async flushAll(): Promise<void> {
+  async replayAll(): Promise<void> {
     if (this.#options.isWritable() && (await this.#replayer.replay()) === 'done')
       await this.#replayer.clearRanges();
   }
@@ -86,7 +86,7 @@ export class Recovery {
   close(): void {
     this.#isClosed = true;
     this.#attempt++;
-    clock.clearTimeout(this.#flushTimer);
+    clock.clearTimeout(this.#retryTimer);
     this.lossDetector.close();
   }
 
@@ -99,15 +99,15 @@ export class Recovery {
     this.#afterReplay(result);
   }
 
-  /** While writes are held, the resolver has verified the master, and the stale keys stay misses. */
+  /** A master that waits for replicas would refuse the deletes. The resolver has verified it, and the keys stay misses. */
   async #probe(): Promise<ReplayResult> {
-    return this.#options.holdsWrites() ? 'refused' : await this.#replayer.replay({ probe: true });
+    return this.#options.defersWrites() ? 'refused' : await this.#replayer.replay({ probe: true });
   }
 
-  async #flushNow(): Promise<void> {
+  async #replayNow(): Promise<void> {
     const result = this.#options.isWritable() ? await this.#replayer.replay() : undefined;
     // Refused deletes wait for the timer, instead of being repeated for each further write that is refused.
-    this.#isFlushing = result === 'refused';
+    this.#isReplaying = result === 'refused';
     if (result === 'failed') this.#listener.result('failure');
     this.#afterReplay(result);
   }
@@ -117,13 +117,13 @@ export class Recovery {
     if (result === 'done' || !this.hasStaleKeys) this.#outageMayEnd();
     if (this.hasStaleKeys) this.#listener.pending();
     if (!this.hasStaleKeys && result !== 'refused') return;
-    this.#flushTimer ??= clock.setTimeout(() => this.#retry(), this.#options.retryMs).unref();
+    this.#retryTimer ??= clock.setTimeout(() => this.#retry(), this.#options.retryMs).unref();
   }
 
   #retry(): void {
-    this.#flushTimer = undefined;
-    this.#isFlushing = false;
-    this.flush();
+    this.#retryTimer = undefined;
+    this.#isReplaying = false;
+    this.replaySoon();
   }
 
   #outageMayEnd(): void {

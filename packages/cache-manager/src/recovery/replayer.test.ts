@@ -4,7 +4,7 @@ import type { RequestQueue } from '../redis/request-queue.ts';
 import { createJournal, type Journal } from '../journal/journal.ts';
 import { Replayer } from './replayer.ts';
 
-const call = { prefix: 'n::', start: 1 };
+const call = { prefix: 'n::', sequence: 1 };
 
 function createReplayer(
   journal: Journal,

@@ -87,7 +87,7 @@ export class Replayer {
     }
     const now = clock.now();
     for (const [key, call] of batch) {
-      if (journal.stale.remove(key, call.start)) this.#count++;
+      if (journal.stale.remove(key, call.sequence)) this.#count++;
       journal.recent.deleted(key, call, now);
     }
     return 'done';
@@ -101,14 +101,14 @@ export class Replayer {
       const remaining = batch.filter(([key]) => stale.isDeletable(key));
       return worstOf(await Promise.all(remaining.map((one) => this.#unlink([one]))));
     }
-    for (const [key, { start }] of batch) stale.remove(key, start);
+    for (const [key, { sequence }] of batch) stale.remove(key, sequence);
     if (batch.length > 0) this.#reportForbidden(batch.length, error);
     return 'done';
   }
 
   async #raise(name: string): Promise<ReplayResult> {
     const { journal, layout } = this.#options;
-    const start = journal.stale.nextStart();
+    const sequence = journal.stale.nextSequence();
     const value = layout.values?.pack(raisedCounter) ?? raisedCounter;
     const reply = await this.#tagCounters.raise(['SET', name, value]);
     if (!(reply instanceof Failure)) {
@@ -116,7 +116,7 @@ export class Replayer {
       this.#count++;
     } else if (isForbidden(reply.cause)) this.#reportForbidden(1, reply.cause);
     else return isFromWorkingMaster(reply.cause) ? 'refused' : 'failed';
-    journal.stale.counters.remove(name, start);
+    journal.stale.counters.remove(name, sequence);
     return 'done';
   }
 
