@@ -1,10 +1,19 @@
 // A set() that has waited is stored, and does not undo what another process has done meanwhile.
 
+import { SwitchmasterError } from '@switchmaster/core';
 import { releaseHeldBytes, reserveHeldBytes } from '@switchmaster/core/internal';
 import { getHeapStatistics } from 'node:v8';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { StoreOptions, SwitchmasterStore } from '../src/index.ts';
-import { address, after, ignore, keys, SimulatedStores, type Process } from './simulated-stores.ts';
+import {
+  address,
+  after,
+  ignore,
+  keys,
+  reconnect,
+  SimulatedStores,
+  type Process,
+} from './simulated-stores.ts';
 
 const world = new SimulatedStores();
 const { start, stored } = world;
@@ -148,7 +157,7 @@ describe.each(writesOf('absent'))('a waiting %s, if another process stores its k
   it.each<[string, (process: Process) => Promise<unknown>, StoreOptions?]>([
     ['without a miss', async () => {}],
     ['with throwOnErrors', ({ store }) => miss(store), { throwOnErrors: true }],
-    ['long after a miss', ({ store }) => after(6000, store.get('absent'))],
+    ['long after a miss', ({ store }) => after(2500, store.get('absent'))],
     [
       'after a miss and a set()',
       ({ store }) => miss(store).then(() => after(10, store.set('absent', 'first'))),
@@ -183,6 +192,21 @@ it('a fill that has not waited replaces any value', async () => {
   await after(10, store.get('absent'));
   world.server.data.set('cache::absent', 'other');
   expect([await after(10, store.set('absent', 'new')), stored('absent')]).toEqual([true, 'new']);
+});
+
+it('a resent fill that finds its own value is spared when an earlier clear() is repeated', async () => {
+  world.reset(false);
+  const process = start();
+  const { store, client } = process;
+  await after(100, store.clear());
+  await after(10, store.get('k0'));
+  vi.spyOn(client, 'sendCommand').mockImplementationOnce(async (args) => {
+    world.server.run(args, 1);
+    throw new SwitchmasterError('IN_DOUBT', 'No replica has confirmed the write');
+  });
+  await after(10, store.set('k0', 'new'));
+  await reconnect(process);
+  expect(stored('k0')).toBe('new');
 });
 
 it('a waiting fill replaces the deleted value that a crash has brought back', async () => {

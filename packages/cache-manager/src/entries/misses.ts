@@ -3,8 +3,8 @@ import type { Journal } from '../journal/journal.ts';
 import { RecentKeys } from '../journal/recent-keys.ts';
 
 const maxKeys = 10_000;
-/** A `set()` that follows a miss later than this is not taken for its fill. */
-const maxLoadMs = 5000;
+/** A later `set()` may be unrelated to the miss, and must then replace what another process has stored meanwhile. */
+const maxLoadMs = 2000;
 
 /** The keys that Redis has just reported as absent. A `set()` of such a key is a fill: it stores what a loader has read. */
 export class Misses {

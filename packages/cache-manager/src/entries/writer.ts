@@ -94,9 +94,9 @@ export class EntryWriter {
     const { name } = write;
     stale.endWrite(name);
     if (reply instanceof Failure) this.#failed(write, call);
-    // The fill has found a value, and counts as having run just before the write of that value.
-    else if (isFill && reply === null) memory?.deleted(name);
     else recent.written(name, call, command[2] ?? '', stale.remove(name, call.sequence), clock.now());
+    // The fill has found a value: its own from an earlier attempt, or one that counts as having replaced it.
+    if (isFill && reply === null) memory?.deleted(name);
     if (stale.isDeletable(name) || reply instanceof Failure) link.recovery.replaySoon();
     return !(reply instanceof Failure);
   }

@@ -54,11 +54,14 @@ describe.each(Object.entries(versions))('under %s', (version, Class) => {
     expect(await keyOf(Class, options, namespaces)).toMatch(message);
   });
 
-  it('a Keyv may replace its default, as Nest and Cacheable make it do', async () => {
-    const [store, client] = await createScriptedStore({ layout: 'keyv' });
-    await Object.assign(new Class({ store }), { namespace: 'b' }).set('k', 'value');
-    expect([...client.data.keys()]).toContain(isKeyv6 ? 'b::k' : 'b::b:k');
-  });
+  it.each([undefined, 'b'])(
+    'a Keyv may replace its default, as in Cacheable, on a store with %s',
+    async (namespace) => {
+      const [store, client] = await createScriptedStore({ layout: 'keyv', namespace });
+      await Object.assign(new Class({ store }), { namespace: 'b' }).set('k', 'value');
+      expect([...client.data.keys()]).toContain(isKeyv6 ? 'b::k' : 'b::b:k');
+    },
+  );
 });
 
 it.each([Keyv, versions['Keyv 6']])(

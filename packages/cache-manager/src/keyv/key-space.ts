@@ -96,7 +96,9 @@ export class KeySpace {
   /** A Keyv may change its own namespace, as Nest and Cacheable make it do, unless it shares the store. */
   #mayReplace(name: string): boolean {
     // The store cannot see a Keyv 5 from another copy of the package. Applications replace a default on purpose.
-    return this.#keyv.allHaveNamespace(name) ?? (isDefault(this.#assigned) && this.#option === undefined);
+    return (
+      this.#keyv.allHaveNamespace(name) ?? (isDefault(this.#assigned) && (this.#option ?? name) === name)
+    );
   }
 
   #sharedError(name: string): SwitchmasterError {
