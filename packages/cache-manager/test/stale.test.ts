@@ -232,6 +232,14 @@ describe('disconnect() in an outage', () => {
     expect(await secondsToDisconnect(process)).toBe(0);
   });
 
+  it('does not wait for a read of tags if no sentinel is reachable', async () => {
+    const process = await withFailedDelete();
+    Object.assign(world.deployment.resolver.topology, { sentinels: [{ state: 'lost' }] });
+    const read = process.store.get('--cacheable--tags--:default:key:k0');
+    expect(await secondsToDisconnect(process)).toBeLessThanOrEqual(1);
+    expect(await read).toContain('-1');
+  });
+
   it('reports the delete that it abandons, and keeps it for the next connection', async () => {
     const { store, client, errors } = await withFailedDelete();
     await after(15_500, store.disconnect());

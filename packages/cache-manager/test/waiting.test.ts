@@ -187,6 +187,63 @@ describe.each(writesOf('absent'))('a waiting %s, if another process stores its k
   });
 });
 
+it('a second waiting set() replaces the first, although a miss lies between their calls', async () => {
+  const process = start();
+  const read = process.store.get('absent');
+  const calls = (store: SwitchmasterStore): Promise<unknown> =>
+    Promise.all([store.set('absent', 'first'), read.then(() => store.set('absent', 'second'))]);
+  await duringHold(process, calls);
+  expect(stored('absent')).toBe('second');
+});
+
+describe("with Cacheable's tags, whose record would then apply to another process's value,", () => {
+  const record = '--cacheable--tags--:default:key:absent';
+  const uses: [string, Call][] = [
+    ['read', (store) => store.getMany([record])],
+    ['deleted', (store) => store.deleteMany([record])],
+  ];
+
+  async function fill(process: Process): Promise<void> {
+    await after(10, process.store.get('absent'));
+    world.server.data.set('cache::absent', 'invalidated');
+    await duringHold(process, (store) => store.set('absent', 'new'));
+  }
+
+  it.each(uses)('a waiting fill is stored once tags have been %s', async (_, use) => {
+    const process = start();
+    await after(10, use(process.store));
+    await fill(process);
+    expect(stored('absent')).toBe('new');
+  });
+
+  it.each(uses)('the value that a fill has left is deleted when tags are first %s', async (_, use) => {
+    const process = start();
+    await fill(process);
+    await after(20, use(process.store));
+    expect(stored('absent')).toBeUndefined();
+  });
+});
+
+it('clear() resolves only when a write that it spares has replaced the old value', async () => {
+  const { store, client } = start();
+  await after(10);
+  world.server.data.clear();
+  world.server.data.set('cache::k0', 'old');
+  const send = client.sendCommand.bind(client);
+  // The write is called just before the reply of the last page.
+  vi.spyOn(client, 'sendCommand').mockImplementation(async (args) => {
+    if (args[0] !== 'SCAN') return await send(args);
+    void store.set('k0', 'new');
+    return ['0', ['cache::k0']];
+  });
+  expect(
+    await after(
+      100,
+      store.clear().then(() => stored('k0')),
+    ),
+  ).toBe('new');
+});
+
 it('a fill that has not waited replaces any value', async () => {
   const { store } = start();
   await after(10, store.get('absent'));

@@ -185,6 +185,9 @@ export class Link {
       client: queue.state,
       resolver: this.#options.resolver,
       isAvailable: () => this.isAvailable,
+      failOverdue: () => {
+        if (!this.isAvailable && queue.hasNoReplyFor(this.#options.writeTimeoutMs)) queue.failWaiting();
+      },
       attempt: async () => {
         driver.dispatch('disconnecting');
         await recovery.untilEnded();

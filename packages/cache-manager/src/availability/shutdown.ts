@@ -14,6 +14,8 @@ export interface ShutdownOptions {
   readonly client: ConnectionState;
   readonly resolver: () => Resolver | undefined;
   readonly isAvailable: () => boolean;
+  /** Lets the waiting operations fail if Redis has been unavailable for the write timeout. */
+  readonly failOverdue: () => void;
   /** Makes one attempt to delete the stale keys. */
   readonly attempt: () => Promise<void>;
   /** Called once if stale keys remain. */
@@ -38,11 +40,21 @@ export class Shutdown {
     this.phase = 'draining';
     const started = this.operations;
     const later = (this.operations = new PendingOperations());
-    await started.untilIdle();
+    if (!started.isIdle) await this.#finishOperations(started);
     if (this.#options.recovery.hasStaleKeys) await this.#finishInvalidations();
     if (later.wasUsed) return void clock.setImmediate(() => void this.run());
     this.phase = 'ended';
     await this.#options.ended();
+  }
+
+  /** Without a sentinel, an operation with a long timeout would wait for a failover that cannot come. */
+  async #finishOperations(operations: PendingOperations): Promise<void> {
+    const { resolver, failOverdue } = this.#options;
+    const idle = operations.untilIdle();
+    while (!operations.isIdle) {
+      if (areSentinelsLost(resolver())) failOverdue();
+      await within(retryMs, idle);
+    }
   }
 
   async #finishInvalidations(): Promise<void> {

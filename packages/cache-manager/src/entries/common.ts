@@ -5,7 +5,7 @@ import type { Journal } from '../journal/journal.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { Memory } from './memory.ts';
 import type { KeyPrefixes } from '../redis/key-prefix.ts';
-import type { Misses } from './misses.ts';
+import type { Fills } from './fills.ts';
 
 export interface EntriesOptions {
   readonly link: Link;
@@ -15,7 +15,7 @@ export interface EntriesOptions {
   readonly layout: Layout;
   readonly prefixes: KeyPrefixes;
   readonly memory: Memory | undefined;
-  readonly misses: Misses;
+  readonly fills: Fills;
   readonly readTimeoutMs: number;
   readonly writeTimeoutMs: number;
   readonly clearTimeoutMs: number;

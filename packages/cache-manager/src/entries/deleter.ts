@@ -2,7 +2,7 @@ import { SwitchmasterError } from '@switchmaster/core';
 import { clock } from '../clock.ts';
 import type { Call } from '../journal/call.ts';
 import { maxPatterns, type Range } from '../journal/range.ts';
-import { entryOfRecord } from '../layout/cacheable-tags.ts';
+import { entryOfRecord, isTagState } from '../layout/cacheable-tags.ts';
 import { deleteRanges } from '../recovery/delete-ranges.ts';
 import { Failure } from '../redis/failure.ts';
 import { maxKeysPerCommand } from '../redis/scan.ts';
@@ -21,7 +21,8 @@ export class EntryDeleter {
 
   /** Resolves with whether any of the keys existed. `prefix` is that of the namespace. */
   delete(names: readonly string[], prefix: string): Promise<boolean> {
-    const { journal, memory, sender, writeTimeoutMs } = this.#options;
+    const { journal, memory, fills, link, sender, writeTimeoutMs } = this.#options;
+    if (names.some(isTagState) && fills.stopSkipping()) link.recovery.replaySoon();
     for (const name of names) memory?.deleted(name);
     const call = { prefix, sequence: journal.stale.nextSequence() };
     return sender.requestFor(['UNLINK', ...names], writeTimeoutMs, (reply) =>

@@ -17,7 +17,7 @@ export interface Write {
 interface PendingWrite {
   readonly write: Write;
   readonly command: Command;
-  /** Whether it follows a miss: see `Misses`. */
+  /** Whether it follows a miss: see `Fills`. */
   readonly isFill: boolean;
 }
 
@@ -71,32 +71,32 @@ export class EntryWriter {
   }
 
   #begin(write: Write): PendingWrite {
-    const { journal, memory, misses, errors } = this.#options;
+    const { journal, memory, fills, errors } = this.#options;
     const { name, value, ttlMs } = write;
     const command = this.#toSet(write);
-    const isFill = misses.takeFill(name) && !errors.throwsOnErrors && !isTagState(name);
+    const isFill = fills.takeFill(name) && !errors.throwsOnErrors && !isTagState(name);
     memory?.written(name, value, performance.now(), Number(ttlMs ?? Infinity));
     journal.stale.beginWrite(name);
     return { write, command, isFill };
   }
 
-  /** While a fill has waited, another process may have stored a newer value. A stale value is not one. */
   #afterWait({ write, command, isFill }: PendingWrite): Command {
-    return isFill && this.#options.journal.stale.includes(write.name) === false
-      ? [...command, 'NX']
-      : command;
+    return isFill && this.#options.fills.maySkip(write.name) ? [...command, 'NX'] : command;
   }
 
   /** Returns whether the write has succeeded. */
   #end({ write, command, isFill }: PendingWrite, call: Call, reply: unknown): boolean {
-    const { journal, link, memory } = this.#options;
+    const { journal, link, memory, fills } = this.#options;
     const { stale, recent } = journal;
     const { name } = write;
     stale.endWrite(name);
     if (reply instanceof Failure) this.#failed(write, call);
     else recent.written(name, call, command[2] ?? '', stale.remove(name, call.sequence), clock.now());
     // The fill has found a value: its own from an earlier attempt, or one that counts as having replaced it.
-    if (isFill && reply === null) memory?.deleted(name);
+    if (isFill && reply === null) {
+      memory?.deleted(name);
+      fills.skipped(name, call);
+    }
     if (stale.isDeletable(name) || reply instanceof Failure) link.recovery.replaySoon();
     return !(reply instanceof Failure);
   }

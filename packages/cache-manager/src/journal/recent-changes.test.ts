@@ -77,6 +77,15 @@ it('keeps only hashes beyond maxKeys, each in its own period', () => {
   expect(recent.after(1).unnamed).toEqual([{ type: 'write', ...at(1), hashes: [hashOf('b')] }]);
 });
 
+it('frees the hashes of a forgotten period, although a key still refers to it', () => {
+  const recent = create(1);
+  for (const key of 'abc') recent.written(key, at(1), 'value', false, 0);
+  const [[, write] = []] = recent.after(0).writes;
+  expect(write?.period.unnamed).toHaveLength(1);
+  recent.forgetBefore(1);
+  expect(write?.period.unnamed).toEqual([]);
+});
+
 it('keeps 16 MiB of the newest values', () => {
   const recent = create(100);
   const megabyte = 'x'.repeat(500_000);

@@ -137,6 +137,8 @@ export class RecentChanges {
 
   /** Takes the periods that ended before `time` for safe. */
   forgetBefore(time: number): void {
+    // A remembered key can refer to its period for much longer.
+    for (const period of this.#periods) if (period.endedAt < time) period.unnamed.length = 0;
     this.#periods = this.#periods.filter(({ endedAt }) => endedAt >= time);
     for (const [id, { period }] of this.#ranges) if (period.endedAt < time) this.#ranges.delete(id);
     if (!this.isEmpty) return;

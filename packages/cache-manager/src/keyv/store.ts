@@ -225,7 +225,7 @@ export class SwitchmasterStore {
    * Finishes pending writes, and closes the client and the resolver if the store created them. Later operations still
    * work, on one connection that does not keep the process alive and closes when it is idle. Safe to call repeatedly.
    *
-   * It never rejects. While a sentinel is reachable, it waits for failed invalidations, until 15 s after the outage began.
+   * It never rejects. Unless all sentinels are unreachable, it waits for failed invalidations, until 15 s after the outage began.
    * Those that remain are an `error` event and a warning.
    */
   async disconnect(): Promise<void> {

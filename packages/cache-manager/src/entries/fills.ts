@@ -1,0 +1,60 @@
+import { clock } from '../clock.ts';
+import type { Call } from '../journal/call.ts';
+import type { Journal } from '../journal/journal.ts';
+import { RecentKeys } from '../journal/recent-keys.ts';
+
+const maxKeys = 10_000;
+/** A later `set()` may be unrelated to the miss, and must then replace what another process has stored meanwhile. */
+const maxLoadMs = 2000;
+
+/**
+ * A fill is a `set()` of a key that Redis has just reported as absent: it stores what a loader has read. While it waits,
+ * another process may store a newer value, so it is then sent with `NX`.
+ */
+export class Fills {
+  readonly #journal: Journal;
+  readonly #misses = new RecentKeys<{ readonly at: number; readonly lastSequence: number }>(maxKeys);
+  /** The fills that have found a value. `undefined` once the store is known to hold Cacheable's tags. */
+  #skipped: RecentKeys<Call> | undefined = new RecentKeys(maxKeys);
+
+  constructor(journal: Journal) {
+    this.#journal = journal;
+  }
+
+  /** @param lastSequence The `sequence` of the last call before the read. */
+  replied(key: string, exists: boolean, lastSequence: number): void {
+    if (exists) this.#misses.take(key);
+    else this.#misses.set(key, { at: clock.now(), lastSequence });
+  }
+
+  /** Whether a write of `key` that begins now is a fill. Only the first write after a miss is one. */
+  takeFill(key: string): boolean {
+    const miss = this.#misses.take(key);
+    if (!miss || clock.now() - miss.at > maxLoadMs) return false;
+    const { stale, recent } = this.#journal;
+    return !stale.isBeingWritten(key) && !recent.isWrittenAfter(key, miss.lastSequence);
+  }
+
+  /** Whether a fill that is sent now may leave a value in place. A stale one is not newer. */
+  maySkip(key: string): boolean {
+    return this.#skipped !== undefined && this.#journal.stale.includes(key) === false;
+  }
+
+  skipped(key: string, call: Call): void {
+    if (this.#skipped) this.#skipped.set(key, call);
+    else this.#journal.stale.add(key, call);
+  }
+
+  /**
+   * Call it when Cacheable uses its tags. It replaces the record of an entry's tags after each `set()`, which would make
+   * an invalidated value valid if that had stayed. So no further fill is skipped, and the earlier ones become stale.
+   *
+   * @returns Whether there were any.
+   */
+  stopSkipping(): boolean {
+    const skipped = this.#skipped?.entries() ?? [];
+    this.#skipped = undefined;
+    for (const [key, call] of skipped) this.#journal.stale.add(key, call);
+    return skipped.length > 0;
+  }
+}
