@@ -26,7 +26,7 @@ function almostFillLimit(): void {
   onTestFinished(() => releaseHeldBytes(bytes));
 }
 
-describe.each(clientsForLevel(libraries))('%s', (_, client) => {
+describe.each(clientsForLevel(libraries))('%s', (name, client) => {
   async function start(options: RedisOptions = {}) {
     const cluster = await startTestCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
     const control = controlFailover(resolverOf(cluster));
@@ -87,14 +87,15 @@ describe.each(clientsForLevel(libraries))('%s', (_, client) => {
 
     test('does not take the source of its script with it', async () => {
       const { control, redis, withTimeout } = await start();
-      redis.defineCommand('count', { numberOfKeys: 1, lua: `return redis.call('INCR', KEYS[1]) -- ${_}` });
+      redis.defineCommand('count', { numberOfKeys: 1, lua: `return redis.call('INCR', KEYS[1]) -- ${name}` });
+      // ioredis recovers from NOSCRIPT only outside a transaction.
       const count = (): Promise<unknown> =>
         redis
-          .pipeline([['count', 'a']])
+          .multi([['count', 'a']])
           .exec()
-          .then(errorsOf);
+          .then(errorsOf, textOf);
       control.hold();
-      expect(await withTimeout(count)).toEqual([timedOut]);
+      expect(await withTimeout(count)).toBe(timedOut);
       control.release();
       expect(await count()).toEqual([1]);
     });
