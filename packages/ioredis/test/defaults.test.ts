@@ -116,6 +116,12 @@ describe.each(libraries)('%s: a write in doubt', (_, client) => {
     expect(outcomes).toEqual(['IN_DOUBT', 'OK', 'new']);
   });
 
+  test('is resent if it only renews a TTL, also twice', async () => {
+    const redis = created();
+    const send = (): Promise<unknown>[] => [redis.set('a', 1), redis.expire('a', 60), redis.expire('a', 60)];
+    expect(await loseReplies(redis, send)).toEqual(['OK', 1, 1]);
+  });
+
   test('is not undone by the resend of an earlier SET', async () => {
     const redis = created();
     expect(await loseReplies(redis, () => [redis.set('n', 5), redis.decr('n')])).toEqual([

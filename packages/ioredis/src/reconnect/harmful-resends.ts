@@ -15,20 +15,26 @@ interface Changes {
  * - a command that is not harmless to resend;
  * - every command of a transaction, with its `WATCH`;
  * - a command that precedes such a write to one of its keys, because its resend would follow that write;
- * - a read that precedes any write to one of its keys, because its reply could show that write.
+ * - a read that precedes any write to one of its keys, because its reply could show that write;
+ * - an `EXPIRE` that precedes a write that can create its key, because its reply says whether the key exists.
  */
 export function harmfulResends(commands: readonly Command[]): Set<Command> {
   const harmful = new Set<Command>();
-  const later = { all: noChanges(), rejected: noChanges() };
+  const later = { all: noChanges(), toValues: noChanges(), rejected: noChanges() };
   let isInTransaction = false;
   for (const command of commands.toReversed()) {
     const { kind } = commandInfo(command.name);
     if (kind === 'exec' || kind === 'discard') isInTransaction = true;
-    const changes = readsData(command) ? later.all : later.rejected;
-    if (isInTransaction || !isHarmlessToResend(command.name, command.args) || isOvertaken(command, changes)) {
+    const isHarmful =
+      isInTransaction ||
+      !isHarmlessToResend(command.name, command.args) ||
+      isOvertaken(command, readsData(command) ? later.all : later.rejected) ||
+      (setsTtl(command) && isOvertaken(command, later.toValues));
+    if (isHarmful) {
       harmful.add(command);
       record(command, later.rejected);
     }
+    if (!setsTtl(command)) record(command, later.toValues);
     record(command, later.all);
     if (kind === 'multi') isInTransaction = false;
   }
@@ -39,10 +45,13 @@ function noChanges(): Changes {
   return { keys: new Set(), hasUnknownKeys: false, hasExec: false };
 }
 
-/** Whether the reply depends on the data. That of `EXPIRE` says whether the key exists. */
 function readsData(command: Command): boolean {
   const { kind, effect, name } = commandInfo(command.name);
-  return effect === 'read' || kind === 'scan' || /^(?:xread|p?expire)$/.test(name);
+  return effect === 'read' || kind === 'scan' || name === 'xread';
+}
+
+function setsTtl(command: Command): boolean {
+  return /^p?expire$/i.test(command.name);
 }
 
 function isOvertaken(command: Command, later: Changes): boolean {
