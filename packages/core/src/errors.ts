@@ -96,7 +96,8 @@ export function asSwitchmasterError(error: unknown, code: SwitchmasterErrorCode)
 
 /**
  * Replaces switchmaster's option names in an error message with those that the user wrote. Other errors are returned
- * unchanged.
+ * unchanged. The code that builds a message cannot know these names, because clients of different libraries share one
+ * monitor and its errors.
  *
  * @example
  * renameOptionsInError(error, { mapAddress: 'natMap' });
