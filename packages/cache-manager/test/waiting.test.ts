@@ -5,15 +5,7 @@ import { releaseHeldBytes, reserveHeldBytes } from '@switchmaster/core/internal'
 import { getHeapStatistics } from 'node:v8';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { StoreOptions, SwitchmasterStore } from '../src/index.ts';
-import {
-  address,
-  after,
-  ignore,
-  keys,
-  reconnect,
-  SimulatedStores,
-  type Process,
-} from './simulated-stores.ts';
+import { address, after, ignore, keys, SimulatedStores, type Process } from './simulated-stores.ts';
 
 const world = new SimulatedStores();
 const { start, stored } = world;
@@ -112,6 +104,34 @@ describe('after a hold', () => {
     expect([waitedMs, process.errors]).toEqual([expect.closeTo(waitsMs, -2), []]);
   });
 
+  it('the record of tags is not deleted before its entry', async () => {
+    const record = '--cacheable--tags--:default:key:k0';
+    world.server.data.set(`cache::${record}`, 'tags');
+    const entryAtRemoval = await duringHold(start(), (store) => {
+      void store.delete('k0');
+      return store.delete(record).then(() => stored('k0') ?? 'absent');
+    });
+    expect(entryAtRemoval).toBe('absent');
+  });
+
+  it("writes wait for a replica even if the client holds every reply behind the application's own write", async () => {
+    const { store, client, follower } = start({ throwOnErrors: true });
+    follower.hold('failover');
+    const writes = [store.set('k0', 'new')];
+    await after(1000);
+    const send = client.sendCommand.bind(client);
+    const replicaIsBack = new Promise((resolve) => setTimeout(resolve, 12_000));
+    client.sendCommand = (args) => replicaIsBack.then(() => send(args));
+    follower.move(address, 'promotion');
+    follower.hold('few-replicas');
+    await after(9000, store.get('k9').catch(ignore));
+    writes.push(store.set('k1', 'new'));
+    await after(2990);
+    follower.release('confirmed');
+    writes.push(store.set('k2', 'new'));
+    expect(await after(100, Promise.all(writes))).toEqual([true, true, true]);
+  });
+
   it('nothing times out while the new master waits for a replica, and other keys are read', async () => {
     const { store, follower, errors } = start();
     follower.hold('failover');
@@ -198,10 +218,11 @@ it('a second waiting set() replaces the first, although a miss lies between thei
 
 describe("with Cacheable's tags, whose record would then apply to another process's value,", () => {
   const record = '--cacheable--tags--:default:key:absent';
-  const uses: [string, Call][] = [
-    ['read', (store) => store.getMany([record])],
+  const changes: [string, Call][] = [
+    ['written', (store) => store.set(record, 'tags')],
     ['deleted', (store) => store.deleteMany([record])],
   ];
+  const uses: [string, Call][] = [...changes, ['read', (store) => store.getMany([record])]];
 
   async function fill(process: Process): Promise<void> {
     await after(10, process.store.get('absent'));
@@ -216,12 +237,15 @@ describe("with Cacheable's tags, whose record would then apply to another proces
     expect(stored('absent')).toBe('new');
   });
 
-  it.each(uses)('the value that a fill has left is deleted when tags are first %s', async (_, use) => {
-    const process = start();
-    await fill(process);
-    await after(20, use(process.store));
-    expect(stored('absent')).toBeUndefined();
-  });
+  it.each(changes)(
+    'the value that an earlier fill has left is deleted when its record is %s',
+    async (_, use) => {
+      const process = start();
+      await fill(process);
+      await after(20, use(process.store));
+      expect(stored('absent')).toBeUndefined();
+    },
+  );
 });
 
 it('clear() resolves only when a write that it spares has replaced the old value', async () => {
@@ -244,36 +268,39 @@ it('clear() resolves only when a write that it spares has replaced the old value
   ).toBe('new');
 });
 
-it('a fill that has not waited replaces any value', async () => {
-  const { store } = start();
+it.each(['is sent at once', 'is resent after a reset'])('a fill that %s replaces any value', async (how) => {
+  const { store, client } = start();
   await after(10, store.get('absent'));
   world.server.data.set('cache::absent', 'other');
-  expect([await after(10, store.set('absent', 'new')), stored('absent')]).toEqual([true, 'new']);
+  const written = store.set('absent', 'new');
+  if (how !== 'is sent at once') client.drop();
+  client.reconnect();
+  expect([await after(50, written), stored('absent')]).toEqual([true, 'new']);
 });
 
-it('a resent fill that finds its own value is spared when an earlier clear() is repeated', async () => {
-  world.reset(false);
-  const process = start();
-  const { store, client } = process;
-  await after(100, store.clear());
+it('a resent fill that finds its own value is spared by an earlier clear()', async () => {
+  const { store, client, follower } = start();
+  world.server.data.delete('cache::k0');
   await after(10, store.get('k0'));
+  follower.move(address, 'promotion');
+  await after(20);
+  const cleared = store.clear();
   vi.spyOn(client, 'sendCommand').mockImplementationOnce(async (args) => {
     world.server.run(args, 1);
     throw new SwitchmasterError('IN_DOUBT', 'No replica has confirmed the write');
   });
-  await after(10, store.set('k0', 'new'));
-  await reconnect(process);
-  expect(stored('k0')).toBe('new');
+  await after(1100, Promise.all([store.set('k0', 'new'), cleared]));
+  expect([stored('k0'), stored('k1')]).toEqual(['new', undefined]);
 });
 
 it('a waiting fill replaces the deleted value that a crash has brought back', async () => {
-  const { store, client } = start();
+  const { store, follower } = start();
   await after(10, store.delete('k0'));
   await after(10, store.get('k0'));
-  client.drop();
+  follower.hold('failover');
   world.server.replace(-Infinity);
   const written = store.set('k0', 'new');
-  client.reconnect();
+  follower.move(address, 'promotion');
   expect([await after(1000, written), stored('k0')]).toEqual([true, 'new']);
 });
 

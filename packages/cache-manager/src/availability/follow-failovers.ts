@@ -1,10 +1,13 @@
 import type { HoldReason, Resolver } from '@switchmaster/core';
+import { keepsCheckedWrites } from '@switchmaster/core/internal';
 import type { Input } from './step.ts';
 
 export interface FailoverListener {
   input(input: Input): void;
   /** The new master of the last move provably has every acknowledged write. */
   lossless(): void;
+  /** Whether the client is an adapter of this resolver, which acknowledges no write that a planned failover may lose. */
+  checksReplies(): boolean;
 }
 
 /** Turns the resolver's calls and events into inputs. Returns a function that ends this. */
@@ -20,8 +23,10 @@ export function followFailovers(resolver: Resolver, listener: FailoverListener):
         hasMaster = true;
       },
     }),
-    resolver.on('switch', ({ from, lossless }) => {
-      if (from && lossless === true) listener.lossless();
+    resolver.on('switch', (event) => {
+      // After a stall, `lossless` is false, because it also covers clients without that check.
+      const isLossless = event.lossless === true || (listener.checksReplies() && keepsCheckedWrites(event));
+      if (event.from && isLossless) listener.lossless();
     }),
     // No move follows a restart, and a client behind a proxy may not have lost its connection.
     resolver.on('loss', ({ from, to, bytes }) => {

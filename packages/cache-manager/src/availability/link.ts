@@ -27,6 +27,8 @@ export interface LinkOptions {
   readonly source: Connection | Promise<Connection>;
   /** A client that owns its resolver creates another one if it connects again after it was closed. */
   readonly resolver: () => Resolver | undefined;
+  /** That of the client, if it is one of our adapters. */
+  readonly resolverOfClient: () => Resolver | undefined;
   readonly errors: ErrorReporter;
   readonly journal: Journal;
   readonly layout: Layout;
@@ -90,6 +92,11 @@ export class Link {
     return defersWrites(this.driver.availability.state);
   }
 
+  /** Whether a hold has just ended. */
+  get followsHold(): boolean {
+    return this.driver.availability.state.name === 'sets-first';
+  }
+
   get hasEnded(): boolean {
     return this.shutdown.phase === 'ended';
   }
@@ -124,6 +131,7 @@ export class Link {
     const unfollow = followFailovers(resolver, {
       input: (input) => this.driver.dispatch(input),
       lossless: () => this.recovery.lossDetector.moveWasLossless(),
+      checksReplies: () => this.#options.resolverOfClient() === resolver,
     });
     this.#followed = { resolver, unfollow };
   }

@@ -24,7 +24,8 @@ export class Sender {
 
   /** Whether a command with this timeout would fail at once. */
   isBypassed(timeoutMs: number): boolean {
-    return !this.#link.isAvailable && this.#link.queue.hasNoReplyFor(timeoutMs);
+    const { isAvailable, queue } = this.#link;
+    return !isAvailable && queue.hasNoReplyFor(timeoutMs) && !queue.extendsDeferred;
   }
 
   request(command: Command, timeoutMs: number): Promise<unknown> {

@@ -67,9 +67,14 @@ const histories: Record<string, History> = {
   'no hold follows the first event, and the connection is lost meanwhile': [
     [0, 'prepare', 'preparing until 500'],
     [100, 'lost', 'down until 500'],
-    [500, 'tick', 'down until 600'],
-    [600, 'tick', 'recovering; recover'],
-    [601, 'recovered', 'sets-first until 1601'],
+    [500, 'tick', 'recovering; recover'],
+    [501, 'recovered', 'sets-first until 1501'],
+  ],
+  'the release of writes does not wait for the next retry': [
+    [0, 'move', 'recovering; recover, change-master'],
+    [0, 'hold-for-replicas', 'recovering'],
+    [5500, 'unrecovered', 'down until 6500'],
+    [6000, 'release', 'recovering; recover'],
   ],
   'a reconnect after the move restarts the recovery, and does not extend the wait of deletes': [
     [0, 'hold', 'held'],

@@ -129,6 +129,8 @@ function hold(current: Availability): Availability {
 function release(current: Availability, context: Context): Step {
   const { state } = current;
   if (state.name !== 'held' && !defersWrites(state)) return [current];
+  // Commands may have timed out behind a write that the client has held.
+  if (state.name === 'down') return recover(current, afterHold, context);
   const [next, ...effects] = continueWith(afterHold, current, context);
   return isPaused(next.state) ? [next, ...effects] : [next, 'replay'];
 }

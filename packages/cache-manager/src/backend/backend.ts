@@ -76,6 +76,7 @@ export class Backend {
         ...shared,
         ...this.#connect(userConnection),
         resolver: () => this.#currentResolver,
+        resolverOfClient: () => leaseOf(this.client)?.current,
         windowMs: options.journal.windowMs,
       },
       {

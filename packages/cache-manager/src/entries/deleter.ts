@@ -22,7 +22,7 @@ export class EntryDeleter {
   /** Resolves with whether any of the keys existed. `prefix` is that of the namespace. */
   delete(names: readonly string[], prefix: string): Promise<boolean> {
     const { journal, memory, fills, link, sender, writeTimeoutMs } = this.#options;
-    if (names.some(isTagState) && fills.stopSkipping()) link.recovery.replaySoon();
+    for (const name of names) if (isTagState(name) && fills.recordChanges(name)) link.recovery.replaySoon();
     for (const name of names) memory?.deleted(name);
     const call = { prefix, sequence: journal.stale.nextSequence() };
     return sender.requestFor(['UNLINK', ...names], writeTimeoutMs, (reply) =>

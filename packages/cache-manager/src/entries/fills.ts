@@ -2,20 +2,26 @@ import { clock } from '../clock.ts';
 import type { Call } from '../journal/call.ts';
 import type { Journal } from '../journal/journal.ts';
 import { RecentKeys } from '../journal/recent-keys.ts';
+import { entryOfRecord } from '../layout/cacheable-tags.ts';
 
 const maxKeys = 10_000;
 /** A later `set()` may be unrelated to the miss, and must then replace what another process has stored meanwhile. */
 const maxLoadMs = 2000;
 
 /**
- * A fill is a `set()` of a key that Redis has just reported as absent: it stores what a loader has read. While it waits,
- * another process may store a newer value, so it is then sent with `NX`.
+ * A fill is a `set()` of a key that Redis has just reported as absent: it stores what a loader has read. While it waits
+ * for a hold, another process may store a newer value, so it is then sent with `NX`.
  */
 export class Fills {
+  /**
+   * Cacheable replaces the record of an entry's tags after each `set()`. If the previous value had stayed, that could make
+   * it valid again. So with tags, no fill is skipped.
+   */
+  usesTags = false;
   readonly #journal: Journal;
   readonly #misses = new RecentKeys<{ readonly at: number; readonly lastSequence: number }>(maxKeys);
-  /** The fills that have found a value. `undefined` once the store is known to hold Cacheable's tags. */
-  #skipped: RecentKeys<Call> | undefined = new RecentKeys(maxKeys);
+  /** The fills that have found a value. */
+  readonly #skipped = new RecentKeys<Call>(maxKeys);
 
   constructor(journal: Journal) {
     this.#journal = journal;
@@ -37,24 +43,19 @@ export class Fills {
 
   /** Whether a fill that is sent now may leave a value in place. A stale one is not newer. */
   maySkip(key: string): boolean {
-    return this.#skipped !== undefined && this.#journal.stale.includes(key) === false;
+    return !this.usesTags && this.#journal.stale.includes(key) === false;
   }
 
   skipped(key: string, call: Call): void {
-    if (this.#skipped) this.#skipped.set(key, call);
-    else this.#journal.stale.add(key, call);
+    this.#skipped.set(key, call);
   }
 
-  /**
-   * Call it when Cacheable uses its tags. It replaces the record of an entry's tags after each `set()`, which would make
-   * an invalidated value valid if that had stayed. So no further fill is skipped, and the earlier ones become stale.
-   *
-   * @returns Whether there were any.
-   */
-  stopSkipping(): boolean {
-    const skipped = this.#skipped?.entries() ?? [];
-    this.#skipped = undefined;
-    for (const [key, call] of skipped) this.#journal.stale.add(key, call);
-    return skipped.length > 0;
+  /** Returns whether the entry has become stale, because its fill was skipped before the tags were first used. */
+  recordChanges(record: string): boolean {
+    this.usesTags = true;
+    const entry = entryOfRecord(record) ?? record;
+    const call = this.#skipped.take(entry);
+    if (call) this.#journal.stale.add(entry, call);
+    return call !== undefined;
   }
 }

@@ -27,8 +27,7 @@ export class TagReads {
 
   /** What cannot be read makes its entries stale. */
   async readMany(names: readonly string[]): Promise<(string | undefined)[]> {
-    const { fills, link } = this.#options;
-    if (fills.stopSkipping()) link.recovery.replaySoon();
+    this.#options.fills.usesTags = true;
     const results = await this.#retrying((timeoutMs) => this.#reader.lookUp(names, timeoutMs));
     return await Promise.all(names.map((name, at) => this.#correct(name, results[at])));
   }

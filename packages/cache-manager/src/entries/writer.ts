@@ -36,8 +36,9 @@ export class EntryWriter {
 
   /** Resolves with `false` if it has failed. `prefix` is that of the namespace. */
   write(write: Write, prefix: string): Promise<boolean> {
-    const { journal, sender, errors, writeTimeoutMs } = this.#options;
+    const { journal, fills, link, sender, errors, writeTimeoutMs } = this.#options;
     if (isTagCounter(write.name)) return sender.track(() => this.#raiseCounter(write));
+    if (isTagState(write.name) && fills.recordChanges(write.name)) link.recovery.replaySoon();
     const call = { prefix, sequence: journal.stale.nextSequence() };
     const pending = this.#begin(write);
     const finish = (reply: unknown): boolean => {
@@ -81,7 +82,8 @@ export class EntryWriter {
   }
 
   #afterWait({ write, command, isFill }: PendingWrite): Command {
-    return isFill && this.#options.fills.maySkip(write.name) ? [...command, 'NX'] : command;
+    const { link, fills } = this.#options;
+    return isFill && link.followsHold && fills.maySkip(write.name) ? [...command, 'NX'] : command;
   }
 
   /** Returns whether the write has succeeded. */

@@ -30,7 +30,10 @@ export class DeferredRequests {
 
   #conflicts(command: Command): boolean {
     const writes = isWrite(command);
-    return keysOf(command).some((key) => this.#written.has(key) || (writes && this.#read.has(key)));
+    // A record must not change before its entry, which would be valid meanwhile.
+    const mustFollow = (key: string): boolean =>
+      this.#read.has(key) || this.#written.has(entryOfRecord(key) ?? key);
+    return keysOf(command).some((key) => this.#written.has(key) || (writes && mustFollow(key)));
   }
 }
 

@@ -42,6 +42,11 @@ export class WaitingRequests {
     return deferred ? requests.filter((request) => !deferred.add(request)) : requests;
   }
 
+  /** Defers the requests that have to wait, although none can be sent now. */
+  sortOut(): void {
+    this.#lists.ordinary = this.take('ordinary');
+  }
+
   /** Removes and returns the requests that match. */
   takeWhere(matches: (request: Request) => boolean): Request[] {
     const lists = this.#lists;

@@ -55,6 +55,7 @@ export { remainingPublishDelayMs } from '../stream/facts.ts';
 export { createAdapterStream } from '../stream/failover-stream.ts';
 export type { AdapterStreamOptions } from '../stream/options.ts';
 export { warnOfWait } from '../stream/wait-warning.ts';
+export { keepsCheckedWrites } from '../topology/loss/lossless.ts';
 export { untilAborted } from '../waiters.ts';
 export { pushChunk } from '../wire/push-chunk.ts';
 export { MessageCounter } from '../wire/resp/message-counter.ts';
