@@ -68,6 +68,7 @@ function wantedByForeign({ name, text, topic, kind }: ForeignVariable, read: Rea
   const wantTls = (value: boolean): Wanted[] => want(`${kind}.tls`, value, `Set ${common}_TLS=1 instead.`);
   if (topic === 'tls') return wantTls(!isOff(text));
   if (topic === 'scheme') return wantTls(/^(tls|ssl|rediss|valkeys)\b/i.test(text));
+  if (topic === 'url' && /^(1|true|yes|on)$/i.test(text)) return wantTls(/TLS|SSL|SECURE/.test(name));
   if (topic === 'url') return wantedByUnusedUrl(name, text, kind, read);
   // Bitnami's images set REDIS_DATABASE=redis, which names none.
   if (topic === 'db') return want('database', Number(text), databaseFix);
