@@ -3,6 +3,7 @@ import { onRejection, releaseHeldBytes, reserveHeldBytes } from '@switchmaster/c
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { eventually } from '@switchmaster/testing';
 import type { Redis, RedisOptions } from 'ioredis';
+import { once } from 'node:events';
 import { getHeapStatistics } from 'node:v8';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
@@ -131,6 +132,20 @@ describe.each(clientsForLevel(libraries))('%s', (name, client) => {
     control.release();
     await cluster.thaw(master);
     expect(await inFlight).toBe('IN_DOUBT');
+  });
+
+  test('the rest of a pipeline with a write in doubt is resent after each lost connection', async () => {
+    const { master, redis } = await start();
+    await master.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+    const results = redis.pipeline().set('a', 1).incr('b').get('c').set('d', 1).exec().then(errorsOf);
+    for (let losses = 0; losses < 2; losses++) {
+      await eventually(() => expect(streamOf(redis)).toMatchObject({ pending: 4 - losses, unsent: 0 }));
+      const ready = once(redis, 'ready');
+      streamOf(redis).destroy();
+      await ready;
+    }
+    await master.command('CLIENT', 'UNPAUSE');
+    expect(await results).toEqual(['OK', 'IN_DOUBT', null, 'OK']);
   });
 
   test('a command that times out in the offline queue is freed, and is not in doubt', async () => {

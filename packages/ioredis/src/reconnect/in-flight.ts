@@ -123,8 +123,19 @@ function rejectInDoubt(
   // ioredis would wait for a missing command before it writes the rest of its pipeline.
   const incomplete = new Set(items.filter(({ command }) => matches(command)).map(({ stream }) => stream));
   for (const item of items) if (incomplete.has(item.stream)) Reflect.set(item, 'stream', undefined);
+  closeGaps(items, matches);
   for (const command of takeInFlight(client, matches))
     rejectBecause(reason, command, inDoubtError(command.name, { hint }));
+}
+
+/** Renumbers what remains of each pipeline. At the next lost connection, ioredis would abort what follows a gap. */
+function closeGaps(items: readonly QueuedCommand[], isRemoved: (command: Command) => boolean): void {
+  let next = 0;
+  for (const { command } of items) {
+    if (!command.pipelineIndex) next = 0;
+    if (command.pipelineIndex !== undefined && !isRemoved(command))
+      Reflect.set(command, 'pipelineIndex', next++);
+  }
 }
 
 /** For a client that has ended. ioredis forgets these commands if a handshake has failed since, so they would never settle. */
