@@ -152,17 +152,24 @@ export function wrapBatches(
     kind: 'multi' | 'pipeline',
     commands: Batch,
     send: (commands: Batch) => Promise<unknown>,
+    caller: Client,
   ) => Promise<unknown>,
 ): void {
   const wrap = (kind: 'multi' | 'pipeline', name: string): void => {
     const original = Reflect.get(originalOf(client), name) as (...args: unknown[]) => Promise<unknown>;
     Reflect.set(selfOf(client), name, function (this: Client, commands: Batch, ...rest: unknown[]) {
       // The array belongs to the application's `multi()` object, which may be extended before a resend.
-      return wrapper(kind, [...commands], (current) => original.call(this, current, ...rest));
+      return wrapper(kind, [...commands], (current) => original.call(this, current, ...rest), this);
     });
   };
   wrap('multi', '_executeMulti');
   wrap('pipeline', '_executePipeline');
+}
+
+/** Whether the timeout and abort signal of a call still apply once it is written. */
+export function rejectsInFlight(caller: Client, options?: { readonly rejectInFlight?: boolean }): boolean {
+  const defaults = Reflect.get(caller, '_commandOptions') as typeof options;
+  return (options?.rejectInFlight ?? defaults?.rejectInFlight) === true;
 }
 
 export type Command<T> = (client: Client) => Promise<T>;

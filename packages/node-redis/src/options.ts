@@ -70,9 +70,7 @@ export interface ClientOptions extends OwnOptions, CredentialOptions {
   readonly socket?: (SocketOptions & Partial<Record<'host' | 'port' | 'path' | 'tls', unknown>>) | undefined;
   readonly database?: number | undefined;
   readonly keyPrefix?: unknown;
-  readonly commandOptions?:
-    | { readonly timeout?: number | undefined; readonly rejectInFlight?: boolean | undefined }
-    | undefined;
+  readonly commandOptions?: { readonly timeout?: number | undefined } | undefined;
   readonly commandsQueueMaxLength?: number | undefined;
   readonly disableOfflineQueue?: boolean | undefined;
   readonly clientSideCache?: unknown;
@@ -160,10 +158,8 @@ export function parseOptions(options: ClientOptions, parent?: ClientConfig): Cli
 
 /** node-redis stops a command's timer when it writes the command, so from then on the stream must enforce the timeout. */
 export function streamTimeouts(config: ClientConfig): AdapterStreamOptions {
-  const { timeout, rejectInFlight } = { ...config.commandOptions };
+  const { timeout } = { ...config.commandOptions };
   return {
-    // A write that timed out while it waited could not be withdrawn, and would run on the next master.
-    ...(rejectInFlight && { waitsWhileSilent: false }),
     masterTimeoutMs: config.stream.masterTimeoutMs ?? (timeout || undefined),
     clientTimeoutsMs: [timeout, config.socket.socketTimeout],
   };

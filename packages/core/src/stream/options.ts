@@ -96,7 +96,7 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    * @internal For adapters. Whether a write waits while the master is silent. With `inFlight: 'resend'`, a harmless one
    * does not. Default: `true` with `inFlight: 'reject'`.
    */
-  readonly waitsWhileSilent?: boolean | undefined;
+  readonly waitsWhileSilent?: (() => boolean) | undefined;
   /** @internal For adapters. Appended to the error for a command that is not resent, to name the library's option. */
   readonly resendHint?: string | undefined;
   /**

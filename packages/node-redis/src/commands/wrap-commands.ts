@@ -1,5 +1,12 @@
 import { SwitchmasterError } from '@switchmaster/core';
-import { capturePromises, originalOf, selfOf, wrapBatches, type Batch } from '../internals.ts';
+import {
+  capturePromises,
+  originalOf,
+  rejectsInFlight,
+  selfOf,
+  wrapBatches,
+  type Batch,
+} from '../internals.ts';
 import { isUnsubscribe, subscriptionMethods, type Client } from '../library.ts';
 import {
   CommandCall,
@@ -21,6 +28,13 @@ export interface CommandObserver {
   readonly holdLimit: HoldLimit | undefined;
   onCommand(args: Args): void;
   onPipeline(replies: Promise<unknown>): void;
+  /** Called before a call with the option `rejectInFlight` is enqueued. */
+  onRejectInFlight(): void;
+}
+
+interface CommandOptions {
+  readonly abortSignal?: AbortSignal;
+  readonly rejectInFlight?: boolean;
 }
 
 /** Routes every command of the application through `resender`. node-redis' handshake does not use these methods. */
@@ -34,19 +48,21 @@ export function wrapCommands(
   const original = originalOf(client);
   const { sendCommand } = original;
   Object.assign(selfOf(client), subscriptionWrappers(original, resender), {
-    sendCommand(this: Client, args: Args, options?: { readonly abortSignal?: AbortSignal }) {
+    sendCommand(this: Client, args: Args, options?: CommandOptions) {
       const { isInTransaction } = state;
       const guard = state.track(args);
       const send = (current: Args): Promise<unknown> =>
         sendCommand.call(this, guard ? guard.prepare(current) : current, options);
       observer.onCommand(args);
+      if (rejectsInFlight(this, options)) observer.onRejectInFlight();
       const call = new CommandCall(args, send, isInTransaction, options?.abortSignal);
       const run = (): Promise<unknown> => resender.run(call);
       const reply = limit.run(1, observer.holdLimit?.guard([{ args }], run) ?? run);
       return guard ? guard.finish(reply) : reply;
     },
   });
-  wrapBatches(client, (kind, commands, send) => {
+  wrapBatches(client, (kind, commands, send, caller) => {
+    if (rejectsInFlight(caller)) observer.onRejectInFlight();
     for (const { args } of commands) observer.onCommand(args);
     const runLimited = (length: number, run: () => Promise<unknown>): Promise<unknown> =>
       limit.run(length, observer.holdLimit?.guard(commands, run) ?? run);

@@ -31,6 +31,7 @@ export class ClientLink implements BridgeListener, CommandObserver {
   readonly state: ConnectionState;
   /** The stream of the last connection, from which the next stream inherits. */
   lastStream: FailoverStream | undefined;
+  waitsWhileSilent: boolean;
   readonly #client: Client;
   readonly #isRef: () => boolean;
   readonly #isHolding: () => boolean;
@@ -45,6 +46,7 @@ export class ClientLink implements BridgeListener, CommandObserver {
 
   constructor(client: Client, options: LinkOptions, isRef: () => boolean) {
     this.#client = selfOf(client);
+    this.waitsWhileSilent = !options.repeat;
     this.#isRef = isRef;
     this.#isHolding = options.isHolding;
     links.set(this.#client, this);
@@ -107,6 +109,11 @@ export class ClientLink implements BridgeListener, CommandObserver {
     if (!this.#isPaused) return;
     this.#sample.commands++;
     this.#sample.bytes += encodedSize(args);
+  }
+
+  /** A write that timed out while it waited for a silent master could not be withdrawn, and would run on the next one. */
+  onRejectInFlight(): void {
+    this.waitsWhileSilent = false;
   }
 
   onMove(): void {

@@ -17,7 +17,7 @@ const silenceMs = 250;
 export function needsReply(engine: Engine, connection: Connection, requests: readonly Request[]): boolean {
   return (
     engine.now - connection.lastReadAt >= silenceMs &&
-    (engine.options.waitsWhileSilent ?? engine.options.inFlight === 'reject') &&
+    mayWait(engine) &&
     // A batch that has had its reply is sent, so that a process that always reads late can still write.
     connection.silentSince === undefined &&
     isSilent(engine, connection) &&
@@ -35,7 +35,8 @@ export function waitForReply(engine: Engine, connection: Connection): void {
 /** Whether the queue still waits for a reply. A client that has ended its side may be about to exit. */
 export function awaitsReply(engine: Engine, connection: Connection): boolean {
   if (connection.silentSince === undefined) return false;
-  if (connection.silentSince === connection.lastReadAt && engine.input === 'open') return true;
+  if (connection.silentSince === connection.lastReadAt && engine.input === 'open' && mayWait(engine))
+    return true;
   engine.requests.backdateBlocking();
   return false;
 }
@@ -44,6 +45,10 @@ export function awaitsReply(engine: Engine, connection: Connection): boolean {
 export function endUnusedWait(engine: Engine, connection: Connection): void {
   if (connection.silentSince !== connection.lastReadAt && engine.requests.bytes === 0)
     connection.silentSince = undefined;
+}
+
+function mayWait({ options }: Engine): boolean {
+  return options.waitsWhileSilent?.() ?? options.inFlight === 'reject';
 }
 
 function isSilent({ now, input, facts }: Engine, connection: Connection): boolean {

@@ -14,7 +14,7 @@ const silent = `${start}
 const unchecked = `${start}
     unchecked
     pass 250`;
-const harmless: TestOptions = { inFlight: 'resend', waitsWhileSilent: true };
+const harmless: TestOptions = { inFlight: 'resend', waitsWhileSilent: () => true };
 
 const isSent = (before: string, line = 'INCR n'): string => `${before}
     client: ${line}
@@ -37,7 +37,7 @@ test.each<Row>([
   ['a harmless write does not wait if it is resent', harmless, isSent(silent, 'SET a 1')],
   ['a harmful write waits although others are resent', harmless, waits('SET a 1 NX')],
   ['no write waits if all are resent', { inFlight: 'resend' }, isSent(silent)],
-  ['no write waits if the adapter turns that off', { waitsWhileSilent: false }, isSent(silent)],
+  ['no write waits if the adapter turns that off', { waitsWhileSilent: () => false }, isSent(silent)],
   ['no write of the proxy waits', { inFlight: 'close' }, isSent(silent)],
   ['no write waits while the client does not read', {}, isSent(`${silent}\n    set isPaused`)],
   ['a blocking command is not late', {}, isSent(silent.replaceAll('GET a', 'BLPOP a 0'))],
