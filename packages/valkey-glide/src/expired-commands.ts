@@ -9,15 +9,36 @@ export class ExpiredCommands {
   readonly #connection: Connection;
   /** For each pending call, how many commands GLIDE had written before it. */
   readonly #starts = new LinkedList<number>();
+  /** The pending calls to which `requestTimeout` does not apply, and those that were made while there was one. */
+  readonly #pending = { untimed: 0, behindUntimed: 0 };
   #isScheduled = false;
 
   constructor(connection: Connection) {
     this.#connection = connection;
   }
 
-  /** Records a call that is passed to GLIDE. Remove it when it settles. */
-  addCall(): { remove(): void } {
-    return this.#starts.push(this.#connection.commands);
+  /** `false` while a call may time out before an older one, which would leave its commands in the stream. */
+  get canWithdraw(): boolean {
+    return this.#pending.behindUntimed === 0;
+  }
+
+  /** Records a call that is passed to GLIDE. Remove it once, when it settles. */
+  addCall(isTimed: boolean): { remove(): void } {
+    const start = this.#starts.push(this.#connection.commands);
+    const pending = this.#pending;
+    const isBehindUntimed = pending.untimed > 0;
+    if (isTimed && !isBehindUntimed) return start;
+    const count = (change: 1 | -1): void => {
+      if (!isTimed) pending.untimed += change;
+      if (isBehindUntimed) pending.behindUntimed += change;
+    };
+    count(1);
+    return {
+      remove() {
+        start.remove();
+        count(-1);
+      },
+    };
   }
 
   /** Acts once for all calls that time out together, and before any I/O can resume the stream. */
