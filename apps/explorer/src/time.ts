@@ -118,8 +118,12 @@ Object.assign(timerPromises, {
   setTimeout: (delayMs: number, value: unknown, { signal }: { signal?: AbortSignal } = {}) =>
     new Promise((resolve, reject) => {
       signal?.throwIfAborted();
-      const job = virtual.setTimeout(resolve, delayMs, value);
-      signal?.addEventListener('abort', () => job.cancel() && reject(signal.reason as Error));
+      const abort = (): unknown => job.cancel() && reject(signal?.reason as Error);
+      const job = virtual.setTimeout(() => {
+        signal?.removeEventListener('abort', abort);
+        resolve(value);
+      }, delayMs);
+      signal?.addEventListener('abort', abort);
     }),
 });
 process.nextTick = (callback: Callback, ...args: unknown[]) => realNextTick(countTick, callback, args);
