@@ -205,7 +205,7 @@ importers:
         version: 0.3.1(socket.io-adapter@2.5.9(supports-color@8.1.1))(supports-color@8.1.1)
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@types/express-session':
         specifier: ^1.19.0
         version: 1.19.0
@@ -329,7 +329,7 @@ importers:
     devDependencies:
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@types/express':
         specifier: ^5.0.6
         version: 5.0.6
@@ -366,7 +366,7 @@ importers:
     devDependencies:
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
 
   apps/install:
     dependencies:
@@ -397,7 +397,7 @@ importers:
     devDependencies:
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
 
   apps/reference:
     dependencies:
@@ -410,7 +410,7 @@ importers:
     devDependencies:
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../../packages/testing
@@ -459,7 +459,7 @@ importers:
         version: link:../node-redis
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -559,7 +559,7 @@ importers:
         version: link:../telemetry
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -580,7 +580,7 @@ importers:
         version: 9.6.1(@stryker-mutator/core@9.6.1(@types/node@20.19.43)(supports-color@8.1.1))(vitest@4.1.12)
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -620,7 +620,7 @@ importers:
         version: link:../core
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -695,7 +695,7 @@ importers:
         version: link:../node-redis
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -744,7 +744,7 @@ importers:
         version: link:../ioredis
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -780,7 +780,7 @@ importers:
         version: link:../core
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -816,7 +816,7 @@ importers:
         version: link:../node-redis
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -839,7 +839,7 @@ importers:
         version: link:../core
       '@switchmaster/test-support':
         specifier: workspace:^
-        version: link:../../test
+        version: link:../../test/support
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -847,11 +847,20 @@ importers:
         specifier: 'catalog:'
         version: 2.5.3
 
-  test:
+  test/repository:
+    devDependencies:
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../support
+      '@switchmaster/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+
+  test/support:
     dependencies:
       '@switchmaster/testing':
         specifier: workspace:^
-        version: link:../packages/testing
+        version: link:../../packages/testing
 
 packages:
 

@@ -1,7 +1,7 @@
 packages:
   - packages/*
   - apps/*
-  - test
+  - test/*
 
 # `pnpm test` on a fresh clone installs the dependencies first.
 verifyDepsBeforeRun: install

@@ -18,7 +18,7 @@ const isolated = [
   // Nest closes nothing if a provider fails. The resolvers that remain would connect to later servers on the same ports.
   'packages/nestjs/test/module.test.ts',
 ];
-const units = ['{packages,apps}/*/src/**/*.test.ts', 'test/*.test.ts'];
+const units = ['{packages,apps}/*/src/**/*.test.ts', 'test/repository/*.test.ts'];
 /** These tests only watch for new members of Node.js or of a peer, so only the daily workflow runs them. */
 const latest = ['packages/*/{src,test}/**/*.latest.test.ts'];
 
@@ -44,7 +44,7 @@ const types: TestProjectInlineConfiguration = {
       only: true,
       include: ['packages/*/test/**/*.test-d.ts'],
       ignoreSourceErrors: true,
-      tsconfig: 'test/types.tsconfig.json',
+      tsconfig: 'test/support/types.tsconfig.json',
     },
   },
 };
@@ -103,7 +103,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     projects: projectsOf(mode),
     sequence: { sequencer: ProjectSequencer },
-    setupFiles: ['test/stall-retries.ts', 'test/restore-globals.ts'],
+    setupFiles: ['test/support/stall-retries.ts', 'test/support/restore-globals.ts'],
     // Reuse a worker for many files: reloading the clients and Nest for each file takes longer than most tests.
     isolate: false,
     // Most code runs too briefly in a test to repay the CPU time that V8 spends on inlining it.

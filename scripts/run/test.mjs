@@ -47,7 +47,7 @@ if (takeFlag('--browser')) {
   if (isShort) args.push('--mode=short');
   if (isLatest) args.push('--mode=latest');
   const level = isAll || isShort ? { SWITCHMASTER_TESTS: isAll ? 'all' : 'short' } : {};
-  const reporter = isNamed ? 'default' : './test/quiet-reporter.ts';
+  const reporter = isNamed ? 'default' : './test/support/quiet-reporter.ts';
   if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift(`--reporter=${reporter}`);
-  await runNode([...vitest, '--reporter=./test/retry-reporter.ts', ...args], { ...local, ...level });
+  await runNode([...vitest, '--reporter=./test/support/retry-reporter.ts', ...args], { ...local, ...level });
 }

@@ -1,7 +1,7 @@
 import { eventually, startCluster } from '@switchmaster/testing';
 import { afterAll, expect, test } from 'vitest';
-import { bundleProgram } from '../../../test/bundle.ts';
-import { Program } from '../../../test/program.ts';
+import { bundleProgram } from '../../../test/support/bundle.ts';
+import { Program } from '../../../test/support/program.ts';
 
 const file = await bundleProgram('packages/ioredis/test/programs/last-writes.ts');
 const cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });

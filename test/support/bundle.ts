@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Rolldown } from 'tsdown';
 import { afterAll } from 'vitest';
 
-const root: string = fileURLToPath(new URL('..', import.meta.url));
+const root: string = fileURLToPath(new URL('../..', import.meta.url));
 
 /**
  * Bundles a program of this repository into plain JavaScript, which loads six times faster than the sources. The bundle

@@ -24,7 +24,10 @@ test.each([
 });
 
 test('the matrix advises a path, because it accepts one', () => {
-  const options = { cwd: new URL('..', import.meta.url), env: { PATH: '', REDIS_SERVER: process.execPath } };
+  const options = {
+    cwd: new URL('../..', import.meta.url),
+    env: { PATH: '', REDIS_SERVER: process.execPath },
+  };
   const { stdout } = spawnSync(process.execPath, ['scripts/matrix/main.mjs', '--server', 'redis-8'], options);
   expect(String(stdout)).toMatch(/micromamba.*Debian\. Alternatively, pass the path of a server\.\n$/);
 });

@@ -9,7 +9,7 @@ test.each([
   'scripts/run/test.mjs --version',
 ])('on Windows, %s stops with one line that names WSL', (command) => {
   const args = ['--import', asWindows, ...command.split(' ')];
-  const cwd = new URL('..', import.meta.url);
+  const cwd = new URL('../..', import.meta.url);
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
   expect([status, stdout, stderr]).toEqual([1, '', expect.stringMatching(/^.* WSL .*\n$/)]);
 });

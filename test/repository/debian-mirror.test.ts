@@ -28,7 +28,7 @@ test.runIf(isDebian)("finds Debian's mirror without package lists", () => {
     APT_CONFIG,
     ['Etc', 'Cache', 'State::lists'].map((key) => `Dir::${key} "${folder}";\n`).join(''),
   );
-  const program = "import('../scripts/matrix/debian.mjs').then(({ mirror }) => console.log(mirror()))";
+  const program = "import('../../scripts/matrix/debian.mjs').then(({ mirror }) => console.log(mirror()))";
   const options = { cwd: import.meta.dirname, env: { ...process.env, APT_CONFIG } };
   expect(String(execFileSync(process.execPath, ['-e', program], options))).toBe(
     'http://mirror.invalid/debian\n',

@@ -10,7 +10,7 @@ export class ScriptsCopy {
   constructor() {
     onTestFinished(() => rmSync(this.path, { recursive: true }));
     for (const folder of ['.ci', 'scripts'])
-      cpSync(join(import.meta.dirname, '..', folder), join(this.path, folder), { recursive: true });
+      cpSync(join(import.meta.dirname, '../..', folder), join(this.path, folder), { recursive: true });
   }
 
   write(file: string, text: string): void {

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { connectRedis, eventually, serverBinary, startFakeNode, until } from '@switchmaster/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Reservations } from '../packages/testing/src/process/ports.ts';
-import { bundleProgram } from './bundle.ts';
-import { Program, stillRunning } from './program.ts';
+import { Reservations } from '../../packages/testing/src/process/ports.ts';
+import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { Program, stillRunning } from '@switchmaster/test-support/program';
 
 // These tests start programs and servers.
 vi.setConfig({ testTimeout: 60_000 });

@@ -7,7 +7,7 @@ interface Manifest {
   readonly exports: Readonly<Record<string, { readonly '@switchmaster/source'?: string }>>;
 }
 
-const packages = new URL('../packages/', import.meta.url);
+const packages = new URL('../../packages/', import.meta.url);
 
 /** The sorted names that a source file exports. Types do not exist at run time, so this reads the source. */
 function exportsOf(file: URL): string[] {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
 
-const root: string = fileURLToPath(new URL('..', import.meta.url));
+const root: string = fileURLToPath(new URL('../..', import.meta.url));
 
 export interface ProcessInfo {
   readonly pid: number;

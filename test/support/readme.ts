@@ -19,7 +19,7 @@ import { withSentinels, type Example } from './examples.ts';
 
 export { joinFiles, parseExamples, type Example } from './examples.ts';
 
-const root: string = fileURLToPath(new URL('..', import.meta.url));
+const root: string = fileURLToPath(new URL('../..', import.meta.url));
 
 interface Manifest {
   readonly name: string;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 
-const script = new URL('../scripts/run/glide-leftovers.mjs', import.meta.url).href;
+const script = new URL('../../scripts/run/glide-leftovers.mjs', import.meta.url).href;
 
 test('removes the sockets of exited processes, and continues after one that it cannot remove', () => {
   const folder = mkdtempSync(join(tmpdir(), 'switchmaster-leftovers-'));

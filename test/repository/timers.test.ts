@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-const packages = new URL('../packages/', import.meta.url);
+const packages = new URL('../../packages/', import.meta.url);
 const libraries = ['cache-manager', 'core', 'ioredis', 'nestjs', 'node-redis', 'telemetry', 'valkey-glide'];
 
 function mayUnrefGlobalTimer(source: string): boolean {
