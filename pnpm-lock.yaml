@@ -197,51 +197,9 @@ importers:
         specifier: 'catalog:'
         version: 6.4.0(@opentelemetry/api@1.10.0)
     devDependencies:
-      '@socket.io/redis-adapter':
-        specifier: ^8.3.0
-        version: 8.3.0(socket.io-adapter@2.5.9(supports-color@8.1.1))(supports-color@8.1.1)
-      '@socket.io/redis-streams-adapter':
-        specifier: ^0.3.1
-        version: 0.3.1(socket.io-adapter@2.5.9(supports-color@8.1.1))(supports-color@8.1.1)
       '@switchmaster/test-support':
         specifier: workspace:^
         version: link:../../test/support
-      '@types/express-session':
-        specifier: ^1.19.0
-        version: 1.19.0
-      bottleneck:
-        specifier: ^2.19.5
-        version: 2.19.5
-      bull:
-        specifier: ^4.16.5
-        version: 4.16.5(supports-color@8.1.1)
-      bullmq5:
-        specifier: npm:bullmq@^5.81.6
-        version: bullmq@5.81.6(redis@6.4.0(@opentelemetry/api@1.10.0))(supports-color@8.1.1)
-      cacheable:
-        specifier: ^2.6.0
-        version: 2.6.0
-      connect-redis:
-        specifier: ^9.0.0
-        version: 9.0.0(express-session@1.19.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0))
-      express-session:
-        specifier: ^1.19.0
-        version: 1.19.0(supports-color@8.1.1)
-      rate-limiter-flexible:
-        specifier: ^11.9.0
-        version: 11.9.0
-      redis-semaphore:
-        specifier: ^5.8.0
-        version: 5.8.0(ioredis@6.2.0(supports-color@8.1.1))(supports-color@8.1.1)
-      redlock:
-        specifier: 5.0.0-beta.2
-        version: 5.0.0-beta.2
-      socket.io:
-        specifier: ^4.8.4
-        version: 4.8.4(supports-color@8.1.1)
-      socket.io-client:
-        specifier: ^4.8.4
-        version: 4.8.4(supports-color@8.1.1)
 
   apps/example:
     dependencies:
@@ -846,6 +804,99 @@ importers:
       '@valkey/valkey-glide':
         specifier: 'catalog:'
         version: 2.5.3
+
+  test/integration:
+    devDependencies:
+      '@keyv/redis':
+        specifier: 'catalog:'
+        version: 5.1.6(@opentelemetry/api@1.10.0)(keyv@5.6.0)
+      '@socket.io/redis-adapter':
+        specifier: ^8.3.0
+        version: 8.3.0(socket.io-adapter@2.5.9(supports-color@8.1.1))(supports-color@8.1.1)
+      '@socket.io/redis-streams-adapter':
+        specifier: ^0.3.1
+        version: 0.3.1(socket.io-adapter@2.5.9(supports-color@8.1.1))(supports-color@8.1.1)
+      '@switchmaster/bench':
+        specifier: workspace:^
+        version: link:../../apps/bench
+      '@switchmaster/cache-manager':
+        specifier: workspace:^
+        version: link:../../packages/cache-manager
+      '@switchmaster/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@switchmaster/ioredis':
+        specifier: workspace:^
+        version: link:../../packages/ioredis
+      '@switchmaster/node-redis':
+        specifier: workspace:^
+        version: link:../../packages/node-redis
+      '@switchmaster/proxy':
+        specifier: workspace:^
+        version: link:../../packages/proxy
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../support
+      '@switchmaster/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      '@switchmaster/valkey-glide':
+        specifier: workspace:^
+        version: link:../../packages/valkey-glide
+      '@types/express-session':
+        specifier: ^1.19.0
+        version: 1.19.0
+      '@valkey/valkey-glide':
+        specifier: 'catalog:'
+        version: 2.5.3
+      bottleneck:
+        specifier: ^2.19.5
+        version: 2.19.5
+      bull:
+        specifier: ^4.16.5
+        version: 4.16.5(supports-color@8.1.1)
+      bullmq:
+        specifier: ^6.7.12
+        version: 6.7.12(ioredis@6.2.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0))
+      bullmq5:
+        specifier: npm:bullmq@^5.81.6
+        version: bullmq@5.81.6(redis@6.4.0(@opentelemetry/api@1.10.0))(supports-color@8.1.1)
+      cache-manager:
+        specifier: ^7.2.9
+        version: 7.2.9
+      cacheable:
+        specifier: ^2.6.0
+        version: 2.6.0
+      connect-redis:
+        specifier: ^9.0.0
+        version: 9.0.0(express-session@1.19.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0))
+      express-session:
+        specifier: ^1.19.0
+        version: 1.19.0(supports-color@8.1.1)
+      ioredis:
+        specifier: 'catalog:'
+        version: 6.2.0(supports-color@8.1.1)
+      keyv:
+        specifier: 'catalog:'
+        version: 5.6.0
+      rate-limiter-flexible:
+        specifier: ^11.9.0
+        version: 11.9.0
+      redis:
+        specifier: 'catalog:'
+        version: 6.4.0(@opentelemetry/api@1.10.0)
+      redis-semaphore:
+        specifier: ^5.8.0
+        version: 5.8.0(ioredis@6.2.0(supports-color@8.1.1))(supports-color@8.1.1)
+      redlock:
+        specifier: 5.0.0-beta.2
+        version: 5.0.0-beta.2
+      socket.io:
+        specifier: ^4.8.4
+        version: 4.8.4(supports-color@8.1.1)
+      socket.io-client:
+        specifier: ^4.8.4
+        version: 4.8.4(supports-color@8.1.1)
 
   test/repository:
     devDependencies:

@@ -8,7 +8,11 @@ const conditions = ['@switchmaster/source', 'module', 'node', 'development|produ
 /** These tests count the open timers and sockets of their process, so they share it with no other package. */
 const core = ['packages/core/test/**/*.test.ts'];
 /** In the testing package, the tests in src/ start servers too. */
-const onServers = ['{packages,apps}/*/test/**/*.test.ts', 'packages/testing/src/**/*.test.ts'];
+const onServers = [
+  '{packages,apps}/*/test/**/*.test.ts',
+  'test/integration/**/*.test.ts',
+  'packages/testing/src/**/*.test.ts',
+];
 /** Each of these files gets its own process. */
 const isolated = [
   // Importing a preload hook, or calling `register()`, affects the whole process.

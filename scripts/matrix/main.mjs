@@ -33,7 +33,7 @@ const FAILOVER_TESTS = [
   'packages/cli/test/switchover.slow.test.ts',
   'packages/cli/test/switchover-coordinated',
 ];
-const RUNTIME_TESTS = ['apps/bench/test/runtime.slow.test.ts'];
+const RUNTIME_TESTS = ['test/integration/runtime.slow.test.ts'];
 
 const list = (text) =>
   text

@@ -3,13 +3,13 @@ import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { isFullRun } from '@switchmaster/test-support/test-level';
 import { startCluster, type ClusterNode } from '@switchmaster/testing';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { RemoteProcess } from '../../src/util/remote.ts';
+import { RemoteProcess } from '@switchmaster/bench/util/remote';
 import type { Application, Kind, Outcomes } from './application.ts';
 import { situations, type Situation } from './situations.ts';
 import { libraries } from './table.ts';
 import type { Outcome } from './trial.ts';
 
-const file = await bundleProgram('apps/bench/test/libraries/application.ts');
+const file = await bundleProgram('test/integration/libraries/application.ts');
 
 /** A passing run does not wait this long. `finish` ends before BullMQ would recover a stalled job. */
 const timeoutMs = { prepare: 60_000, finish: 25_000, defeated: 2000 } as const;

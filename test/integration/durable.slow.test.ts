@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { clientNames, runCrashes } from '../src/chaos/crashes.ts';
+import { clientNames, runCrashes } from '@switchmaster/bench/chaos/crashes';
 
 vi.setConfig({ testTimeout: 180_000 });
 

@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sentinelConnection } from '@switchmaster/ioredis';
 import { Redis } from 'ioredis';
-import { serveCalls } from '../../src/util/remote.ts';
+import { serveCalls } from '@switchmaster/bench/util/remote';
 import type { SituationName } from './situations.ts';
 import { libraries } from './table.ts';
 import { Trial, type Outcome } from './trial.ts';

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, onTestFinished, test } from 'vitest';
-import { fromSource } from '../src/scenario/cli-process.ts';
+import { fromSource } from '@switchmaster/bench/scenario/cli-process';
 
 type Counts = Readonly<Record<string, { readonly acked: number; readonly failed: number }>>;
 

@@ -2,7 +2,7 @@ import { createRedis } from '@switchmaster/ioredis';
 import { createClient } from '@switchmaster/node-redis';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { heapUsed } from '../src/util/heap.ts';
+import { heapUsed } from '@switchmaster/bench/util/heap';
 
 let cluster: Cluster;
 beforeAll(async () => {

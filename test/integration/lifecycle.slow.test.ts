@@ -7,7 +7,7 @@ import { eventually, startCluster, type Cluster, type TcpProxy } from '@switchma
 import { expect, onTestFinished, test } from 'vitest';
 import type { Library } from './lifecycle-program.ts';
 
-const file = await bundleProgram('apps/bench/test/lifecycle-program.ts');
+const file = await bundleProgram('test/integration/lifecycle-program.ts');
 const libraries: readonly Library[] = [
   'ioredis',
   'ioredis with resending',

@@ -2,9 +2,9 @@ import { hasLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { isFullRun } from '@switchmaster/test-support/test-level';
 import { retryOnStall } from '@switchmaster/testing';
 import { expect, test, vi } from 'vitest';
-import { clientSpec } from '../src/clients/index.ts';
-import { runScenario } from '../src/scenario/run.ts';
-import { scenarioNamed } from '../src/scenario/scenarios.ts';
+import { clientSpec } from '@switchmaster/bench/clients/index';
+import { runScenario } from '@switchmaster/bench/scenario/run';
+import { scenarioNamed } from '@switchmaster/bench/scenario/scenarios';
 
 vi.setConfig({ testTimeout: 300_000 });
 
