@@ -23,8 +23,8 @@ const SERVER_TESTS = [
 ];
 const FAILOVER_TESTS = [
   // Each failover needs new handshakes, and the servers differ in their replies.
-  'packages/core/test/auth.test.ts',
-  'packages/core/test/failover',
+  'packages/core/test/auth/auth.test.ts',
+  'packages/core/test/resolver/failover',
   'packages/ioredis/test/conformance.test.ts',
   'packages/node-redis/test/conformance-6-ports.test.ts',
   'packages/valkey-glide/test/conformance',

@@ -33,7 +33,7 @@ const targets = {
       'src/event-loop/poll-clock',
       'src/resolver/{followers,sharing-key}',
       'src/wire/backoff',
-      'test/histories/*',
+      'test/topology/histories/*',
       'test/engine/**/*',
     ],
   },

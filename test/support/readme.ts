@@ -7,7 +7,7 @@
  * - No example may cause a warning from switchmaster, except about an outage.
  */
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -109,7 +109,7 @@ export async function typeErrors(
   return await withTempFolder(undefined, async (folder) => {
     await Promise.all(examples.map(({ code }, index) => writeFile(join(folder, `${index}.ts`), code)));
     await writeFile(join(folder, 'package.json'), '{ "type": "module" }');
-    const modules = fileURLToPath(new URL('../node_modules', from));
+    const modules = nearestModules(from);
     // Packages without `exports` resolve only through a folder named `node_modules`.
     await symlink(modules, join(folder, 'node_modules'));
     await writeFile(
@@ -139,6 +139,12 @@ export async function typeErrors(
       );
     });
   });
+}
+
+/** The `node_modules` of the package that contains this file. */
+function nearestModules(file: string): string {
+  const folders = createRequire(file).resolve.paths('vitest') ?? [];
+  return folders.find((folder) => existsSync(folder)) ?? join(root, 'node_modules');
 }
 
 /** Resolves an import to an absolute path. Our own packages resolve to their sources. */

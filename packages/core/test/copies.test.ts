@@ -6,7 +6,7 @@ import * as ours from '../src/index.ts';
 import { ResolverLease } from '../src/adapter/lease.ts';
 import { isSentinelSet } from '../src/sentinels/types.ts';
 import { version } from '../src/version.ts';
-import { addressOnly, assertNoLeaks, fastResolver, startFakes, within } from './support.ts';
+import { addressOnly, assertNoLeaks, fastResolver, startFakes, within } from './support/index.ts';
 
 assertNoLeaks();
 

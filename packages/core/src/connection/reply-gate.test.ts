@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { fullPoll } from '../../test/full-poll.ts';
+import { fullPoll } from '../../test/support/full-poll.ts';
 import { now } from '../clock.ts';
 import { resolverBrand } from '../cross-copy.ts';
 import { defaultInternals } from '../resolver/internals.ts';

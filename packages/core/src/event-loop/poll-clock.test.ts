@@ -2,8 +2,8 @@ import { stat } from 'node:fs/promises';
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { fullPoll } from '../../test/full-poll.ts';
-import { untilClockIsQuiet } from '../../test/quiet-clock.ts';
+import { fullPoll } from '../../test/support/full-poll.ts';
+import { untilClockIsQuiet } from '../../test/support/quiet-clock.ts';
 import { now } from '../clock.ts';
 import {
   advancePollClock,

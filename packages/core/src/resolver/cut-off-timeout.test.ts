@@ -10,7 +10,7 @@ import {
   runHistory,
   settled,
   type ObservationAt,
-} from '../../test/histories/history.ts';
+} from '../../test/topology/histories/history.ts';
 import { now } from '../clock.ts';
 import type { Settings } from '../topology/state/topology.ts';
 import { CutOffTimeout } from './cut-off-timeout.ts';

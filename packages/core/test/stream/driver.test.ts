@@ -9,9 +9,9 @@ import { scheduleHold } from '../../src/event-loop/due-holds.ts';
 import { polledThrough, recentMs } from '../../src/event-loop/poll-clock.ts';
 import type { AdapterStreamOptions } from '../../src/stream/options.ts';
 import { markAddress } from '../../src/wire/socket-address.ts';
-import { fullPoll } from '../full-poll.ts';
-import { untilClockIsQuiet } from '../quiet-clock.ts';
-import { assertNoLeaks } from '../support.ts';
+import { fullPoll } from '../support/full-poll.ts';
+import { untilClockIsQuiet } from '../support/quiet-clock.ts';
+import { assertNoLeaks } from '../support/index.ts';
 
 assertNoLeaks();
 beforeAll(untilClockIsQuiet);

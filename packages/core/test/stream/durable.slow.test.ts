@@ -1,7 +1,7 @@
 import { eventually, startCluster, until, type ClusterOptions } from '@switchmaster/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { createResolver, type ResolverOptions } from '../../src/index.ts';
-import { assertNoLeaks, at } from '../support.ts';
+import { assertNoLeaks, at } from '../support/index.ts';
 import { rawClient } from './raw-client.ts';
 
 assertNoLeaks();

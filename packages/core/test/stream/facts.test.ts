@@ -6,7 +6,7 @@ import { defaultInternals } from '../../src/resolver/internals.ts';
 import type { Resolver } from '../../src/index.ts';
 import { factsOf, remainingPublishDelayMs } from '../../src/stream/facts.ts';
 import { toEvent } from '../../src/topology/reporting/events.ts';
-import { A, B } from '../histories/history.ts';
+import { A, B } from '../topology/histories/history.ts';
 
 test.each([
   [true, true],

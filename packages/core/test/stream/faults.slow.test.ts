@@ -4,7 +4,7 @@ import { eventually, startCluster, type ClusterOptions } from '@switchmaster/tes
 import { expect, onTestFinished, test } from 'vitest';
 import { createResolver } from '../../src/index.ts';
 import type { AdapterStreamOptions } from '../../src/stream/options.ts';
-import { assertNoLeaks } from '../support.ts';
+import { assertNoLeaks } from '../support/index.ts';
 import { rawClient } from './raw-client.ts';
 
 assertNoLeaks();

@@ -6,8 +6,8 @@ import { now } from '../../src/clock.ts';
 import { polledThrough, recentMs } from '../../src/event-loop/poll-clock.ts';
 import { createFailoverStream, type Resolver } from '../../src/index.ts';
 import { markAddress } from '../../src/wire/socket-address.ts';
-import { fullPoll } from '../full-poll.ts';
-import { untilClockIsQuiet } from '../quiet-clock.ts';
+import { fullPoll } from '../support/full-poll.ts';
+import { untilClockIsQuiet } from '../support/quiet-clock.ts';
 
 beforeAll(untilClockIsQuiet);
 

@@ -1,7 +1,7 @@
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { createResolver } from '../../src/index.ts';
-import { assertNoLeaks, at } from '../support.ts';
+import { assertNoLeaks, at } from '../support/index.ts';
 import { rawClient } from './raw-client.ts';
 
 assertNoLeaks();

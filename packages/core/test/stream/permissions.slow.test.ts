@@ -2,8 +2,8 @@ import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { startCluster, Writer, type Cluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { createResolver, type Resolver } from '../../src/index.ts';
-import { aclRulesOf } from '../permissions.ts';
-import { followFailover, within } from '../support.ts';
+import { aclRulesOf } from '../support/permissions.ts';
+import { followFailover, within } from '../support/index.ts';
 import { rawClient } from './raw-client.ts';
 
 const documented = aclRulesOf('sentinel');

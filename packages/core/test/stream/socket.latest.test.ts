@@ -1,7 +1,7 @@
 import { Socket } from 'node:net';
 import { expect, test } from 'vitest';
 import { createResolver } from '../../src/index.ts';
-import { deadAddress } from '../support.ts';
+import { deadAddress } from '../support/index.ts';
 import { rawClient } from './raw-client.ts';
 
 test('a failover stream has every public member of net.Socket. If not, add it to SocketLike', async () => {

@@ -4,7 +4,7 @@ import { Duplex } from 'node:stream';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createFailoverStream, createResolver, type Resolver } from '../../src/index.ts';
-import { assertNoLeaks, deadAddress } from '../support.ts';
+import { assertNoLeaks, deadAddress } from '../support/index.ts';
 import { rawClient } from './raw-client.ts';
 
 assertNoLeaks();

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { restoreError } from '../../src/adapter/index.ts';
 import { confirmWrite, createResolver, isSwitchmasterError, type Resolver } from '../../src/index.ts';
 import type { AdapterStreamOptions } from '../../src/stream/options.ts';
-import { assertNoLeaks, deadAddress } from '../support.ts';
+import { assertNoLeaks, deadAddress } from '../support/index.ts';
 import { rawClient } from './raw-client.ts';
 
 assertNoLeaks();

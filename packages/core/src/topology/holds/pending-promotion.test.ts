@@ -8,7 +8,7 @@ import {
   runHistory,
   settled,
   type History,
-} from '../../../test/histories/history.ts';
+} from '../../../test/topology/histories/history.ts';
 import { parseNotice } from '../replies/notices.ts';
 import { emptyTopology } from '../state/topology.ts';
 
