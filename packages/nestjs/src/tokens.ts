@@ -36,7 +36,7 @@ export function getResolverToken(connectionName?: string): string {
   return token('resolver', connectionName);
 }
 
-/** The token of a `Connection`. It is always global, regardless of `isGlobal`. */
+/** The token of a `NamedConnection`. It is always global, regardless of `isGlobal`. */
 export function getConnectionToken(connectionName?: string): string {
   return token('connection', connectionName);
 }

@@ -1,4 +1,4 @@
-import type { Connection } from './connection.ts';
+import type { LoopbackConnection } from './loopback-connection.ts';
 import { LinkedList } from './linked-list.ts';
 
 /**
@@ -6,14 +6,14 @@ import { LinkedList } from './linked-list.ts';
  * belong to a call. But a command that it wrote before the oldest pending call was made belongs to no pending call.
  */
 export class ExpiredCommands {
-  readonly #connection: Connection;
+  readonly #connection: LoopbackConnection;
   /** For each pending call, how many commands GLIDE had written before it. */
   readonly #starts = new LinkedList<number>();
   /** The pending calls to which `requestTimeout` does not apply, and those that were made while there was one. */
   readonly #pending = { untimed: 0, behindUntimed: 0 };
   #isScheduled = false;
 
-  constructor(connection: Connection) {
+  constructor(connection: LoopbackConnection) {
     this.#connection = connection;
   }
 

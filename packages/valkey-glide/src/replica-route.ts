@@ -1,7 +1,7 @@
 import type { Deployment, Resolver } from '@switchmaster/core';
 import type { Batch, GlideClient } from '@valkey/valkey-glide';
 import { commandNamesOf } from './batch.ts';
-import { Connection } from './connection.ts';
+import { LoopbackConnection } from './loopback-connection.ts';
 import { streamOptionsOf, type GlideOptions } from './options.ts';
 
 /**
@@ -27,7 +27,7 @@ const changes: ReadonlyMap<string, Change> = new Map([
  * for a blocked or slow command at the master. Its stream also connects to the master, because GLIDE requires one.
  */
 export class ReplicaRoute {
-  readonly connection: Connection;
+  readonly connection: LoopbackConnection;
   /** Settles when the replica connection has all changes of the session so far. */
   #repeated: Promise<void>;
   #unrepeated = 0;
@@ -37,7 +37,7 @@ export class ReplicaRoute {
     const { pubsubSubscriptions: _, ...own } = options;
     let onReady = (): void => {};
     this.#repeated = new Promise((resolve) => (onReady = resolve));
-    this.connection = new Connection(source, own, streamOptionsOf(own), {
+    this.connection = new LoopbackConnection(source, own, streamOptionsOf(own), {
       onReady: () => this.connection.client && onReady(),
       onError: () => {},
     });

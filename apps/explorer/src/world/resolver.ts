@@ -12,7 +12,7 @@ import {
 } from '@switchmaster/core';
 import { defaultInternals, resolverBrand } from '@switchmaster/core/internal';
 import { clock } from '../time.ts';
-import type { Connection } from './connection.ts';
+import type { SteppedConnection } from './stepped-connection.ts';
 import type { Node } from './node.ts';
 
 export interface Move {
@@ -50,7 +50,7 @@ export class ScriptedResolver {
   roleCheckDueAt: number = Infinity;
   /** How many connection attempts a crashed master has refused. */
   refusedDials = 0;
-  readonly #open: (role: ConnectOptions['role']) => Connection;
+  readonly #open: (role: ConnectOptions['role']) => SteppedConnection;
   readonly #events = new EventEmitter();
   readonly #followers = new Set<Follower>();
   readonly #dials = new Set<Dial>();
@@ -61,7 +61,7 @@ export class ScriptedResolver {
   /** Set when the resolver is closed. */
   #lastTopology: TopologySnapshot | undefined;
 
-  constructor(master: Node, open: (role: ConnectOptions['role']) => Connection) {
+  constructor(master: Node, open: (role: ConnectOptions['role']) => SteppedConnection) {
     this.announced = master;
     this.#open = open;
   }
@@ -183,7 +183,7 @@ export class ScriptedResolver {
     };
   }
 
-  connect(options: ConnectOptions = {}): Promise<Connection> {
+  connect(options: ConnectOptions = {}): Promise<SteppedConnection> {
     if (this.isClosed) return Promise.reject(closedError());
     return new Promise((resolve, reject) => {
       const dial: Dial = {

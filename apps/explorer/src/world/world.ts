@@ -1,7 +1,7 @@
 import type { Options } from '../programs/scenario.ts';
 import type { Servers, Use } from '../servers/servers.ts';
 import { clock, settle } from '../time.ts';
-import { Connection } from './connection.ts';
+import { SteppedConnection } from './stepped-connection.ts';
 import { Facts } from './facts.ts';
 import { Node, type NodeOptions } from './node.ts';
 import { failoverWindowMs, ScriptedResolver, type Move } from './resolver.ts';
@@ -64,9 +64,9 @@ export class World {
     return hasSocket || this.resolver.isInUse;
   }
 
-  open(role?: string): Connection {
+  open(role?: string): SteppedConnection {
     const node = role === 'replica' ? this.#readReplica() : this.resolver.announced;
-    const connection = new Connection(this, node);
+    const connection = new SteppedConnection(this, node);
     if (node !== this.master && !node.isReplica) connection.interrupt('replaced');
     return connection;
   }

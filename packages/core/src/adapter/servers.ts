@@ -7,7 +7,7 @@ import { openNode } from '../nodes/node.ts';
 import { parseResolverOptions } from '../options/deployment.ts';
 import type { Deployment } from '../options/types.ts';
 import { isSentinelSet } from '../sentinels/types.ts';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import { describeEndpoint, endpointAt, type Endpoint } from '../wire/dial.ts';
 import type { Reply } from '../wire/resp/reply.ts';
 
@@ -80,7 +80,7 @@ export function createServers(options: Deployment): Servers {
   };
 }
 
-function serverConnection(connection: Connection, endpoint: Endpoint): ServerConnection {
+function serverConnection(connection: RespConnection, endpoint: Endpoint): ServerConnection {
   const { kind, address } = endpoint;
   const close = (): void => connection.close();
   return {

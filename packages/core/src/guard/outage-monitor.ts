@@ -4,7 +4,7 @@ import { createCloseController, GiveUpError } from '../waiters.ts';
 import { isSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { GuardEvent } from '../topology/reporting/guard-event.ts';
 import { openNode } from '../nodes/node.ts';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import { authError } from '../wire/handshake-errors.ts';
 import { isAuthError } from '../wire/command.ts';
 import { failedLeaders, nextAction, nextPollAt } from './next-action.ts';
@@ -40,7 +40,7 @@ export class OutageMonitor {
   #replicasHadKeys = false;
   #lastDecision = '';
   readonly #pendingQueries = new Set<string>();
-  readonly #nodes = new Map<string, Connection>();
+  readonly #nodes = new Map<string, RespConnection>();
   readonly #errors = new Set<string>();
   readonly #closing = createCloseController();
   #cancel: () => void = () => {};

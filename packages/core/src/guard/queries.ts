@@ -10,7 +10,7 @@ import {
 } from '../replica-selection.ts';
 import { parseInfo, toNumber, toAddress } from '../wire/resp/fields.ts';
 import { asArray, asMap, ReplyError, type Reply } from '../wire/resp/reply.ts';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import { hasKeys, type InfoFields } from './restarted-master.ts';
 
 /** The leader that a sentinel voted for, and the epoch of that vote. */
@@ -144,7 +144,7 @@ function parseListedReplica(row: Map<string, string>): ListedReplica[] {
 const noOffset = 1;
 
 /** `ROLE` is not enough: it reports no offset while a replica is disconnected. */
-export async function queryInfo(connection: Connection): Promise<InfoFields> {
+export async function queryInfo(connection: RespConnection): Promise<InfoFields> {
   return parseInfo(infoText(await connection.request('INFO')));
 }
 

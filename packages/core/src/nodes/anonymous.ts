@@ -1,5 +1,5 @@
 import { asSwitchmasterError } from '../errors.ts';
-import { Connection } from '../wire/connection.ts';
+import { RespConnection } from '../wire/resp-connection.ts';
 import type { DialFailure, DialSuccess } from './dial-context.ts';
 
 /** Replaces a connection whose role has been checked by another one to the same server, on which no password is sent. */
@@ -10,7 +10,7 @@ export async function withoutLogin(
   if (!checked.connection.login.hasPassword) return checked;
   const { peer } = checked.connection;
   try {
-    const connection = await Connection.open({ ...checked.endpoint, credentials: {} }, signal);
+    const connection = await RespConnection.open({ ...checked.endpoint, credentials: {} }, signal);
     await connection.skipEarlierReplies();
     if (connection.peer === peer) return { ...checked, connection };
     // The host name has resolved to another server this time.

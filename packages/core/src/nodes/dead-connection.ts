@@ -1,7 +1,7 @@
 import { after } from '../clock.ts';
 import { isSilence } from '../errors.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { GiveUpError, linkSignals } from '../waiters.ts';
 import { queryRole, openNode, type NodeEndpoint } from './node.ts';
@@ -17,7 +17,7 @@ export interface RoleCheck {
  * the node is healthy and the existing connection was silently dropped.
  */
 export async function checkRoleOrDeadSocket(
-  connection: Connection,
+  connection: RespConnection,
   endpoint: Endpoint,
   signal: AbortSignal,
 ): Promise<RoleCheck> {
@@ -48,7 +48,7 @@ export function withCheckBeforeSelect(
   onDead: () => void,
 ): NodeEndpoint {
   const { select } = endpoint;
-  const openAndCheck = async (open: () => Promise<Connection>): Promise<Connection> => {
+  const openAndCheck = async (open: () => Promise<RespConnection>): Promise<RespConnection> => {
     const connection = await open();
     if (!connection.hasStoppedReplying || connection.outlastsTimeout) return connection;
     // After an error, the query of `select` reports it.
@@ -83,7 +83,7 @@ async function queryOnNewConnection(
       () => needless.abort(),
       (error: unknown) => needless.abort(isSilence(error as Error) ? new GiveUpError() : undefined),
     );
-  let fresh: Connection | undefined;
+  let fresh: RespConnection | undefined;
   try {
     fresh = await openNode(endpoint, signal);
     await queryRole(fresh, endpoint);

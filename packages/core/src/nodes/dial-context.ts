@@ -4,7 +4,7 @@ import { SwitchmasterError } from '../errors.ts';
 import type { ReadCandidates } from '../topology/replicas/replicas.ts';
 import type { Fitness } from '../topology/replicas/replica-fitness.ts';
 import type { NodeRole } from '../topology/replies/node-role.ts';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import { isBusy } from './busy.ts';
 import type { ServerProcess } from './client-sockets.ts';
 import { nodeFailure, queryRole, queryBusyRole, openNodeForQuery, type NodeEndpoint } from './node.ts';
@@ -49,7 +49,7 @@ export interface DialContext {
 
 /** A new connection, and the role that its node reported. */
 export interface DialSuccess {
-  readonly connection: Connection;
+  readonly connection: RespConnection;
   readonly endpoint: NodeEndpoint;
   readonly address: NodeAddress;
   readonly role: NodeRole;
@@ -72,7 +72,7 @@ export async function dialAndCheckRole(
 ): Promise<DialSuccess | DialFailure> {
   const known = context.endpoint(address);
   let endpoint = known;
-  let connection: Connection | undefined;
+  let connection: RespConnection | undefined;
   try {
     if (known.resolve) endpoint = { ...known, ...(await known.resolve(signal)) };
     connection = await openNodeForQuery(endpoint, signal);

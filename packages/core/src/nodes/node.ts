@@ -17,7 +17,7 @@ import {
   nodeRoleQuery,
 } from '../topology/replies/queries.ts';
 import { isAuthError } from '../wire/command.ts';
-import { Connection } from '../wire/connection.ts';
+import { RespConnection } from '../wire/resp-connection.ts';
 import { describeEndpoint, hasReplied, type Endpoint } from '../wire/dial.ts';
 import { reachedServerErrors } from '../wire/reached.ts';
 import { ReplyError, type Reply } from '../wire/resp/reply.ts';
@@ -25,13 +25,13 @@ import type { RetriedEndpoint } from '../wire/slow/slow-connections.ts';
 import { isBusy, markBusy } from './busy.ts';
 
 /** Connects to a Redis node and authenticates. Aborting `signal` closes the connection, also later. */
-export function openNode(endpoint: NodeEndpoint, signal: AbortSignal): Promise<Connection> {
-  const open = (): Promise<Connection> => openAuthenticated(endpoint, signal);
+export function openNode(endpoint: NodeEndpoint, signal: AbortSignal): Promise<RespConnection> {
+  const open = (): Promise<RespConnection> => openAuthenticated(endpoint, signal);
   return endpoint.select?.(open) ?? open();
 }
 
-async function openAuthenticated(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
-  const connection = await Connection.open(endpoint, signal);
+async function openAuthenticated(endpoint: Endpoint, signal: AbortSignal): Promise<RespConnection> {
+  const connection = await RespConnection.open(endpoint, signal);
   try {
     await connection.login.authenticate();
     return connection;
@@ -42,9 +42,9 @@ async function openAuthenticated(endpoint: Endpoint, signal: AbortSignal): Promi
 }
 
 /** Like {@link openNode}, for a caller that queries the role at once. That query fails if the credentials are rejected. */
-export function openNodeForQuery(endpoint: NodeEndpoint, signal: AbortSignal): Promise<Connection> {
-  const open = async (): Promise<Connection> => {
-    const connection = await Connection.open(endpoint, signal);
+export function openNodeForQuery(endpoint: NodeEndpoint, signal: AbortSignal): Promise<RespConnection> {
+  const open = async (): Promise<RespConnection> => {
+    const connection = await RespConnection.open(endpoint, signal);
     connection.login.start();
     return connection;
   };
@@ -56,7 +56,7 @@ export interface NodeEndpoint extends RetriedEndpoint {
   /** Throws if the role comes from the wrong server. */
   readonly verify?: (role: NodeRole) => void;
   /** Calls `open` until it reaches the right node, if the address can lead to several. */
-  readonly select?: ((open: () => Promise<Connection>) => Promise<Connection>) | undefined;
+  readonly select?: ((open: () => Promise<RespConnection>) => Promise<RespConnection>) | undefined;
   /** The configured replica that names this node as its master, if no configured address leads to this node. */
   readonly knownOnlyFrom?: () => NodeAddress | undefined;
   /** The endpoint for a client's new connection, if a configured address may lead to another server by now. */
@@ -64,26 +64,26 @@ export interface NodeEndpoint extends RetriedEndpoint {
 }
 
 /** The server process of each connection whose node has finished loading its data. */
-const instances = new WeakMap<Connection, Instance>();
+const instances = new WeakMap<RespConnection, Instance>();
 
-const peekedRoles = new WeakMap<Connection, NodeRole>();
+const peekedRoles = new WeakMap<RespConnection, NodeRole>();
 
-const dragonflyConnections = new WeakSet<Connection>();
+const dragonflyConnections = new WeakSet<RespConnection>();
 
 /** Known once {@link queryRole} has read the run ID. */
-export function isDragonfly(connection: Connection): boolean {
+export function isDragonfly(connection: RespConnection): boolean {
   return dragonflyConnections.has(connection);
 }
 
 /** Queries the role for `select`. The {@link queryRole} that follows `openNode()` reuses the reply. */
-export async function peekRole(connection: Connection, endpoint: Endpoint): Promise<NodeRole> {
+export async function peekRole(connection: RespConnection, endpoint: Endpoint): Promise<NodeRole> {
   const role = await queryRole(connection, endpoint);
   peekedRoles.set(connection, role);
   return role;
 }
 
 /** Queries a node's role. On a new connection, it also reads the run ID and checks that the node is not loading. */
-export async function queryRole(connection: Connection, endpoint: NodeEndpoint): Promise<NodeRole> {
+export async function queryRole(connection: RespConnection, endpoint: NodeEndpoint): Promise<NodeRole> {
   const peeked = peekedRoles.get(connection);
   if (peeked && peekedRoles.delete(connection)) return peeked;
   try {
@@ -162,14 +162,14 @@ function notANodeError(endpoint: Endpoint, isUnknown = false): SwitchmasterError
 }
 
 /** Queries the role of a node that runs a long script, and therefore answers only `HELLO`. */
-export async function queryBusyRole(connection: Connection, endpoint: Endpoint): Promise<NodeRole> {
+export async function queryBusyRole(connection: RespConnection, endpoint: Endpoint): Promise<NodeRole> {
   const role = await queryRoleByHello(connection, endpoint);
   if (role === undefined) throw notANodeError(endpoint);
   return role;
 }
 
 async function queryRoleByHello(
-  connection: Connection,
+  connection: RespConnection,
   { fallbacks }: Endpoint,
 ): Promise<NodeRole | undefined> {
   const [hello] = await fallbacks.run(connection, [nodeHelloQuery]);

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import type { DialContext } from './dial-context.ts';
 
 /*
@@ -10,7 +10,7 @@ import type { DialContext } from './dial-context.ts';
 const releases = new WeakMap<Socket, () => void>();
 
 /** Prepares a socket that was detached from `connection` for {@link releaseUnused}. */
-export function allowRelease(socket: Socket, connection: Connection, context: DialContext): void {
+export function allowRelease(socket: Socket, connection: RespConnection, context: DialContext): void {
   if (!connection.isServerSlow) return;
   releases.set(socket, () => {
     context.untrackSocket(socket);

@@ -4,7 +4,7 @@ import { masterQueries, sentinelPingQuery } from '../topology/replies/queries.ts
 import { parseReport, type Report } from '../topology/replies/sentinel-messages.ts';
 import { backoff, type Backoff } from '../wire/backoff.ts';
 import { isAuthError, type Command } from '../wire/command.ts';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import { describeEndpoint, type Endpoint } from '../wire/dial.ts';
 import type { ReplyError, Reply } from '../wire/resp/reply.ts';
 import { SlowConnections, type RetriedEndpoint } from '../wire/slow/slow-connections.ts';
@@ -150,7 +150,7 @@ export class Link {
    * Sends `PING` after `pingIntervalMs` without data. At most one is in flight, so that pings do not pile up after an
    * event-loop stall.
    */
-  #pingWhenIdle(connection: Connection): () => void {
+  #pingWhenIdle(connection: RespConnection): () => void {
     const { pingIntervalMs } = this.#options;
     let cancel = (): void => {};
     let isPingPending = false;

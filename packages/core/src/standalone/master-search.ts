@@ -1,6 +1,6 @@
 import { isTransient, type SwitchmasterError } from '../errors.ts';
 import { peekRole } from '../nodes/node.ts';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 
 /** With random balancing over three nodes, one search in 400,000 misses the master. */
@@ -36,9 +36,9 @@ export class MasterSearch {
   /** Returns a connection to the master or, if there is none or `isWanted()` turns false, to any node. */
   async run(
     endpoint: Endpoint,
-    open: () => Promise<Connection>,
+    open: () => Promise<RespConnection>,
     isWanted: () => boolean,
-  ): Promise<Connection> {
+  ): Promise<RespConnection> {
     const runIds = new Set<string>();
     for (let count = 1; ; count++) {
       const connection = await open();
@@ -56,7 +56,7 @@ export class MasterSearch {
     }
   }
 
-  #accept(connection: Connection): Connection {
+  #accept(connection: RespConnection): RespConnection {
     this.#hasFailed = false;
     this.#hasFoundMaster = true;
     return connection;
@@ -65,7 +65,7 @@ export class MasterSearch {
 
 /** After any other error, the caller's own query reports it. */
 function identify(
-  connection: Connection,
+  connection: RespConnection,
   endpoint: Endpoint,
 ): Promise<{ role?: 'master' | 'replica' | 'loading'; runId?: string | undefined }> {
   return peekRole(connection, endpoint).then(

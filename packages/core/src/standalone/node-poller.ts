@@ -1,7 +1,7 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { sleep } from '../clock.ts';
 import { isDragonfly, nodeFailure, openNode, queryRole, type NodeEndpoint } from '../nodes/node.ts';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { SlowConnections } from '../wire/slow/slow-connections.ts';
 import type { HostNames } from './host-names.ts';
@@ -118,7 +118,7 @@ export class NodePoller {
       ...this.endpointFor(route, base, isForMaster),
       slowConnections: this.#slowConnections,
     };
-    let connection: Connection | undefined;
+    let connection: RespConnection | undefined;
     try {
       connection = await openNode(replica ? asMasterOf(replica, endpoint) : endpoint, this.#closing);
       const role = await queryRole(connection, endpoint);

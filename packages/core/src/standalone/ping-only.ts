@@ -1,10 +1,10 @@
 import { openNode, type NodeEndpoint } from '../nodes/node.ts';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import { CommandFallbacks } from '../wire/command-fallbacks.ts';
 
 /** Whether a server answers `PING`, but closes the connection at a command that it does not know, as twemproxy does. */
 export async function closesOnRole(endpoint: NodeEndpoint, signal: AbortSignal): Promise<boolean> {
-  const afterPing = async (check: (connection: Connection) => Promise<boolean>): Promise<boolean> => {
+  const afterPing = async (check: (connection: RespConnection) => Promise<boolean>): Promise<boolean> => {
     const connection = await openNode(endpoint, signal);
     try {
       return (await connection.request('PING')) === 'PONG' && (await check(connection));
@@ -12,7 +12,7 @@ export async function closesOnRole(endpoint: NodeEndpoint, signal: AbortSignal):
       connection.destroy();
     }
   };
-  const closes = (connection: Connection): Promise<boolean> =>
+  const closes = (connection: RespConnection): Promise<boolean> =>
     connection.requestAll([['ROLE']]).then(() => false, isDisconnect);
   // The second connection rules out a server that crashed between the two commands.
   return await afterPing(closes)

@@ -2,13 +2,13 @@ import { formatAddress } from '../address.ts';
 import { markTransient, SwitchmasterError } from '../errors.ts';
 import type { NodeEndpoint } from '../nodes/node.ts';
 import { replicationQuery } from '../topology/replies/queries.ts';
-import type { Connection } from '../wire/connection.ts';
+import type { RespConnection } from '../wire/resp-connection.ts';
 import { describeEndpoint, type Endpoint } from '../wire/dial.ts';
 import { parseInfo } from '../wire/resp/fields.ts';
 import type { NodeReport } from './node-reports.ts';
 
 /** A node's current and previous replication IDs. Empty if it shows none. */
-export async function queryReplicationIds(connection: Connection, endpoint: Endpoint): Promise<string[]> {
+export async function queryReplicationIds(connection: RespConnection, endpoint: Endpoint): Promise<string[]> {
   const [info] = await endpoint.fallbacks.run(connection, [replicationQuery]);
   const fields = parseInfo(typeof info === 'string' ? info : '');
   // An unused ID consists of zeros.
@@ -28,7 +28,7 @@ export function asMasterOf(replica: NodeReport, endpoint: NodeEndpoint): NodeEnd
       'MASTER_UNREACHABLE',
       `The connection to ${describeEndpoint(endpoint)} ${problem}.`,
     );
-  const select = async (open: () => Promise<Connection>): Promise<Connection> => {
+  const select = async (open: () => Promise<RespConnection>): Promise<RespConnection> => {
     if (isDragonfly)
       throw refusal(
         "was not opened: a Dragonfly replica may name its master's admin port, which skips ACLs and pauses",

@@ -1,6 +1,6 @@
 import type { BeforeApplicationShutdown, OnApplicationShutdown } from '@nestjs/common';
 import type { ModuleRef, ModulesContainer } from '@nestjs/core';
-import type { Factories } from './connection.ts';
+import type { Factories } from './named-connection.ts';
 import { Connections } from './connections.ts';
 
 const byApplication = new WeakMap<ModulesContainer, Connections>();

@@ -2,7 +2,7 @@ import type { FactoryProvider } from '@nestjs/common';
 import { SwitchmasterError, type Resolver } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
 import type { ClientDriver } from '../client-driver.ts';
-import type { ClientSource } from '../connection/connection.ts';
+import type { ClientSource } from '../connection/named-connection.ts';
 import type { Connections } from '../connection/connections.ts';
 import { checkName, checkDriver, withErrorContext, unknownConnectionMessage } from '../options.ts';
 import {

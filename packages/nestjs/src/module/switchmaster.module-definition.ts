@@ -4,7 +4,7 @@ import {
   type ConfigurableModuleHost,
   type DynamicModule,
 } from '@nestjs/common';
-import type { Connection } from '../connection/connection.ts';
+import type { NamedConnection } from '../connection/named-connection.ts';
 import type { Connections } from '../connection/connections.ts';
 import type { SwitchmasterConnectionOptions } from '../options.ts';
 import { SwitchmasterCoreModule } from './switchmaster-core.module.ts';
@@ -24,7 +24,7 @@ const host: ConfigurableModuleHost<SwitchmasterConnectionOptions, Method, Factor
     .setExtras<Extras>({ connectionName: defaultConnectionName }, withConnection)
     .build();
 
-/** The base class of the global module that creates a {@link Connection} from static or asynchronous options. */
+/** The base class of the global module that creates a {@link NamedConnection} from static or asynchronous options. */
 export const ConnectionModuleClass: ConfigurableModuleCls<
   SwitchmasterConnectionOptions,
   Method,
@@ -39,8 +39,10 @@ function withConnection(
   const connection = {
     provide: getConnectionToken(connectionName),
     inject: [connectionsToken, host.MODULE_OPTIONS_TOKEN],
-    useFactory: (connections: Connections, options: SwitchmasterConnectionOptions): Promise<Connection> =>
-      connections.closeOnFailure(() => connections.add(connectionName, options)),
+    useFactory: (
+      connections: Connections,
+      options: SwitchmasterConnectionOptions,
+    ): Promise<NamedConnection> => connections.closeOnFailure(() => connections.add(connectionName, options)),
   };
   return {
     ...definition,

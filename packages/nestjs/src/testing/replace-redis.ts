@@ -3,7 +3,7 @@ import { createResolver, SwitchmasterError, type NodeAddress, type ServerOptions
 import { validate } from '@switchmaster/core/internal';
 import type { ClientDriver } from '../client-driver.ts';
 import { replaceConnections } from '../connection/application-connections.ts';
-import type { Factories } from '../connection/connection.ts';
+import type { Factories } from '../connection/named-connection.ts';
 import { connectionsToken, type RedisReference } from '../tokens.ts';
 import { FakeResolver, unresolvableHost } from './fake-resolver.ts';
 import { guardMock } from './guard-mock.ts';

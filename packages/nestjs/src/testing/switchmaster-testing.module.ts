@@ -1,6 +1,6 @@
 import { Module, type DynamicModule } from '@nestjs/common';
 import type { Resolver } from '@switchmaster/core';
-import type { ClientSource } from '../connection/connection.ts';
+import type { ClientSource } from '../connection/named-connection.ts';
 import { SwitchmasterCoreModule } from '../module/switchmaster-core.module.ts';
 import { getConnectionToken, getRedisToken, getResolverToken } from '../tokens.ts';
 import { FakeResolver } from './fake-resolver.ts';

@@ -1,7 +1,7 @@
 import { selfSignedCertificate, startFakeNode, type FakeNode } from '@switchmaster/testing';
 import { expect, onTestFinished } from 'vitest';
 import { parseServerOptions } from '../../../src/options/server.ts';
-import { Connection } from '../../../src/wire/connection.ts';
+import { RespConnection } from '../../../src/wire/resp-connection.ts';
 import { endpointAt } from '../../../src/wire/dial.ts';
 import { SlowConnections, type RetriedEndpoint } from '../../../src/wire/slow/slow-connections.ts';
 import { StallingRelay } from './stalling-relay.ts';
@@ -14,7 +14,7 @@ export const short = 50;
 /** For steps that must succeed, also on a busy machine. */
 const long = 20_000;
 
-export type Open = (changes?: Partial<RetriedEndpoint>, signal?: AbortSignal) => Promise<Connection>;
+export type Open = (changes?: Partial<RetriedEndpoint>, signal?: AbortSignal) => Promise<RespConnection>;
 
 /** Returns a function that makes one attempt of the same owner. */
 export function ownerOf(
@@ -28,7 +28,7 @@ export function ownerOf(
   const endpoint = endpointAt(address, 'node', server, { ...timeouts, mapAddress: addressOnly });
   const slowConnections = new SlowConnections(closing.signal, limitMs);
   const open: Open = (changes, signal = closing.signal) =>
-    Connection.open({ ...endpoint, slowConnections, ...changes }, signal);
+    RespConnection.open({ ...endpoint, slowConnections, ...changes }, signal);
   return { open, closing };
 }
 
@@ -58,7 +58,7 @@ export async function roleTimesOut(open: Open, changes: Partial<RetriedEndpoint>
   connection.destroy();
 }
 
-export async function works(open: Open, changes: Partial<RetriedEndpoint> = {}): Promise<Connection> {
+export async function works(open: Open, changes: Partial<RetriedEndpoint> = {}): Promise<RespConnection> {
   const connection = await open(changes);
   expect(await connection.request('PING')).toBe('PONG');
   return connection;

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { eventually, startFakeNode, startFakeSentinel, until } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import type { Connection } from '../../../src/wire/connection.ts';
+import type { RespConnection } from '../../../src/wire/resp-connection.ts';
 import {
   certificate,
   handshakeTimesOut,
@@ -271,7 +271,7 @@ describe('behind a load balancer', () => {
     open: Open,
     relay: StallingRelay,
     signal?: AbortSignal,
-  ): Promise<Connection> {
+  ): Promise<RespConnection> {
     const { handshakes } = relay;
     relay.isStalled = true;
     const opening = open(patient, signal);

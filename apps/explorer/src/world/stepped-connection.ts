@@ -40,7 +40,7 @@ const push = /^>\d\r\n\$\d+\r\n(p?message|invalidate)/;
  * The socket that a client gets. It relays one command, or one piece of a reply, per step. In both of its queues, `null`
  * is the end of the stream.
  */
-export class Connection extends Duplex implements Relay {
+export class SteppedConnection extends Duplex implements Relay {
   readonly node: Node;
   readonly interruptions: Interruption[] = [];
   readonly remoteAddress: string;
@@ -220,6 +220,6 @@ function piecesPerRead(outbox: readonly (Piece | null)[], split: Options['split'
 
 // The methods of `net.Socket` that have no effect here.
 for (const method of ['ref', 'unref', 'setKeepAlive', 'setNoDelay', 'setTimeout'])
-  Reflect.set(Connection.prototype, method, function (this: Connection) {
+  Reflect.set(SteppedConnection.prototype, method, function (this: SteppedConnection) {
     return this;
   });

@@ -48,7 +48,7 @@ export interface ClientSource {
 }
 
 /** The resolver and the clients of one master in an application. They are closed together. */
-export class Connection implements ClientSource {
+export class NamedConnection implements ClientSource {
   readonly name: string;
   readonly #options: ParsedOptions;
   readonly #deps: ConnectionDeps;

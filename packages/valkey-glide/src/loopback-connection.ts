@@ -31,7 +31,7 @@ const handshakeMs = 1000;
 const optionNames = { username: 'credentials.username', password: 'credentials.password' };
 
 /** Creates the underlying GLIDE client, and connects it to a failover stream through a loopback listener. */
-export class Connection {
+export class LoopbackConnection {
   readonly resolver: Resolver;
   client: GlideClient | undefined;
   credentials: Credentials | undefined;

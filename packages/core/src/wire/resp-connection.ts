@@ -29,7 +29,7 @@ import type { RetriedEndpoint, SlowConnections } from './slow/slow-connections.t
 const detached = new SwitchmasterError('CLOSED', 'The socket was detached from this connection.');
 
 /** A minimal RESP client on one socket. Every command has a timeout. */
-export class Connection {
+export class RespConnection {
   /** The remote IP address and port. A closed socket no longer has them. */
   readonly peer: string | undefined;
   readonly login: Login;
@@ -47,13 +47,13 @@ export class Connection {
   #onMessage: ((channel: string, payload: string) => void) | undefined;
 
   /** Gets the current credentials and connects, without authenticating. `signal` closes the connection at any time. */
-  static async open(endpoint: RetriedEndpoint, signal: AbortSignal): Promise<Connection> {
+  static async open(endpoint: RetriedEndpoint, signal: AbortSignal): Promise<RespConnection> {
     const credentials = await currentCredentials(endpoint.credentials, endpoint.credentialsTimeoutMs, signal);
     const resp =
       endpoint.tls && endpoint.slowConnections
         ? await endpoint.slowConnections.open({ endpoint, credentials, signal })
         : new RespSocket(await dial(endpoint, signal), endpoint.replyLimits);
-    return new Connection(endpoint, credentials, resp, signal);
+    return new RespConnection(endpoint, credentials, resp, signal);
   }
 
   private constructor(
