@@ -1,7 +1,10 @@
 import { validate } from '@switchmaster/core/internal';
 
-/** The part of a store from `@switchmaster/cache-manager` that is read at each collection. */
-export interface CacheStore {
+/**
+ * The part of a store from `@switchmaster/cache-manager` that is read at each collection. No entry point exports it, so
+ * an application's declarations could not name an interface.
+ */
+export type CacheStore = {
   readonly stats: {
     readonly state: string;
     readonly hits: number;
@@ -9,7 +12,7 @@ export interface CacheStore {
     readonly failures: number;
     readonly journal: number;
   };
-}
+};
 
 /** Cache stores, by the name that their metrics get. `createStore()` returns a Keyv, which has one as its `store`. */
 export type Caches = Readonly<Record<string, CacheStore | { readonly store: CacheStore }>>;
