@@ -1,5 +1,3 @@
-// Cacheable is not a development dependency, because its dependencies require Node.js 22. So its example is tested here.
-
 import { extract, fromTarballs } from './docs.ts';
 import { expectWholeLines } from './expect.ts';
 import { TempProject } from './temp-project.ts';
@@ -11,28 +9,30 @@ const setup = `
 `;
 
 const crash = `
-  const read = (price) => cache.getOrSet('tea', async () => price, { tags: ['prices'] });
+  const read = (key, price) => cache.getOrSet(key, async () => price, { tags: ['prices'] });
   await secondary.store.ready();
 
   const master = await cluster.master();
   await cluster.kill(master);
   await until(() => secondary.store.state !== 'closed');
-  await read('old');
-  console.log('in the crash:', await read('new'));
+  console.log('in the crash:', await read('tea', 'old'));
   await until(() => secondary.store.state === 'closed', { timeoutMs: 60_000 });
+  await read('coffee', 'old');
+  console.log('cached:', await read('coffee', 'new'));
 
   await cache.tags.invalidateTag('prices');
-  console.log('invalidated:', await read('new'));
+  console.log('invalidated:', await read('tea', 'new'), await read('coffee', 'new'));
   await cache.disconnect();
   await cluster.stop();
 `;
 
-/** With the documented setup, `invalidateTag()` also applies to an entry that was cached during a crash. */
+/** With the documented setup, `invalidateTag()` applies to the entries that were loaded during and after a crash. */
 export async function expectTagsAfterCrash(): Promise<void> {
   await using project = await TempProject.create(['cacheable', 'redis']);
   const names = ['cache-manager', 'core', 'node-redis', 'testing'].map((name) => `@switchmaster/${name}`);
   await project.shell(fromTarballs(`npm install ${names.join(' ')}`));
   const example = extract('docs/cache.md', /^## Cacheable's tags$[^]*?^```js\n([^]*?)^```$/m);
   const program = setup + example.replace("['127.0.0.1:26379']", 'cluster.sentinels') + crash;
-  expectWholeLines(await project.runFile('tags.mjs', program), ['in the crash: old', 'invalidated: new']);
+  const output = await project.runFile('tags.mjs', program);
+  expectWholeLines(output, ['in the crash: old', 'cached: old', 'invalidated: new new']);
 }
