@@ -1,9 +1,16 @@
 import { Inject, Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import { formatAddress, type Resolver, type SwitchEvent } from '@switchmaster/core';
 import { InjectResolver } from '@switchmaster/nestjs';
+import { targetsMaster } from '../account/incident.ts';
 import type { SentinelEventMessage } from '../page/messages.ts';
 import { PageEvents } from '../page/page-events.ts';
-import { addObservation, type Failover, noFailover, type Observation } from './failover-phases.ts';
+import {
+  addObservation,
+  type Failover,
+  noFailover,
+  type Observation,
+  withoutFalseAlarm,
+} from './failover-phases.ts';
 import { parseObservation } from './sentinel-events.ts';
 import { SentinelFeed } from './sentinel-feed.ts';
 import { TestCluster } from './test-cluster.ts';
@@ -43,6 +50,8 @@ export class FailoverMonitor implements OnModuleInit, OnModuleDestroy {
         this.#observe({ at, phase: 'released', node: formatAddress(master) }),
       ),
       this.#events.subscribe((message) => {
+        if (message.type === 'fault' && message.state === 'begun' && targetsMaster(message.fault))
+          this.#failover = withoutFalseAlarm(this.#failover);
         if (message.type !== 'topology') return;
         const { at, nodes } = message.topology;
         const old = nodes.find(({ address }) => address === this.#oldMaster);

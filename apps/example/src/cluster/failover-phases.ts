@@ -45,6 +45,11 @@ export function addObservation(
   ];
 }
 
+/** Forgets a `down` that has led to nothing, because it would hide the next one. Call it only if the master is up. */
+export function withoutFalseAlarm(failover: Failover): Failover {
+  return Object.keys(failover.seen).every((phase) => phase === 'down') ? { ...failover, seen: {} } : failover;
+}
+
 /** The demotion comes ten seconds after the move. By then, even a false `down` may have started the next failover. */
 function addDemotion(failover: Failover, observation: Observation): [Failover, PhaseMessage | undefined] {
   const { awaitingDemotion, ...rest } = failover;
