@@ -28,14 +28,25 @@ afterAll(() => running[Symbol.asyncDispose]());
 /** A failure that an event-loop stall can cause. A lost write is not one of them, so it is never retried. */
 class StallError extends Error {}
 
+/**
+ * A phase has the time at which this process learns of it: from its own subscription to the sentinels, or from the
+ * resolver. In a slow event loop either can be ahead, so each has its own order.
+ */
+const phaseOrders: readonly (readonly string[])[] = [
+  ['elected', 'announced', 'moved'],
+  ['hold', 'promoted', 'moved'],
+];
+
 /** Throws if a switchmaster lane had a lost, hung or failed operation, or if the phases were out of order. */
 function assertLossless(phases: readonly string[], lanes: readonly LaneState[]): void {
   for (const { name, sinceFault } of lanes)
     expect({ name, ...sinceFault }).toMatchObject({ name, lost: 0, hung: 0 });
   const failing = lanes.find(({ sinceFault }) => sinceFault.failed > 0);
   if (failing) throw new StallError(`${failing.name}: ${failing.sinceFault.failed} operations failed`);
-  const order = phases.slice(0, 5).join(', ');
-  if (order !== 'elected, hold, promoted, announced, moved') throw new StallError(`the phases were ${order}`);
+  const first = phases.slice(0, 5);
+  const isInOrder = (order: readonly string[]): boolean =>
+    first.filter((phase) => order.includes(phase)).join() === order.join();
+  if (!phaseOrders.every(isInOrder)) throw new StallError(`the phases were ${first.join(', ')}`);
 }
 
 /** Retries, because a slow reply briefly makes the cluster look unsettled. */
