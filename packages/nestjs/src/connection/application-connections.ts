@@ -1,4 +1,4 @@
-import type { BeforeApplicationShutdown, OnApplicationShutdown } from '@nestjs/common';
+import type { BeforeApplicationShutdown, OnApplicationShutdown, OnModuleDestroy } from '@nestjs/common';
 import type { ModuleRef, ModulesContainer } from '@nestjs/core';
 import type { Factories } from './named-connection.ts';
 import { Connections } from './connections.ts';
@@ -19,6 +19,7 @@ export function connectionsOf(moduleRef: ModuleRef, modules: ModulesContainer): 
   const connections = new Connections(moduleRef, modules);
   byApplication.set(modules, connections);
   closeIfLoadedLazily(connections, modules);
+  limitDestroyHooks(connections, modules);
   return connections;
 }
 
@@ -41,4 +42,19 @@ function closeIfLoadedLazily(connections: Connections, modules: ModulesContainer
   };
   const [first] = modules.values();
   first?.addProvider({ provide: Symbol('switchmaster:shutdown'), useValue: hooks });
+}
+
+/**
+ * BullMQ's workers wait for Redis in `onModuleDestroy`, and may get that hook before our module does. The root module,
+ * which follows Nest's core module, gets each shutdown hook first.
+ */
+function limitDestroyHooks(connections: Connections, modules: ModulesContainer): void {
+  let haveFinished = false;
+  const hooks: OnModuleDestroy & BeforeApplicationShutdown = {
+    onModuleDestroy: () => connections.closeThoseWithoutMaster(() => !haveFinished),
+    // The application may now serve requests for a grace period, in which the master can return.
+    beforeApplicationShutdown: () => (haveFinished = true),
+  };
+  const [, root] = modules.values();
+  root?.addProvider({ provide: Symbol('switchmaster:destroy'), useValue: hooks });
 }

@@ -121,14 +121,14 @@ export class NamedConnection implements ClientSource {
     return (this.#closed ??= this.#close());
   }
 
-  /** Closes the connection if no master is available in time. */
-  async closeIfNoMaster(beforeClose: () => void): Promise<void> {
-    if (!this.#resolver) return;
+  /** Waits for a master as long as a shutdown may, and resolves with whether there is none. */
+  async lacksMaster(): Promise<boolean> {
+    if (!this.#resolver) return false;
     const { shutdownTimeoutMs } = this.#options;
-    await untilMaster(this.#resolver, shutdownTimeoutMs, this.#deps.awaitsFailover).catch(() => {
-      beforeClose();
-      return this.close();
-    });
+    return await untilMaster(this.#resolver, shutdownTimeoutMs, this.#deps.awaitsFailover).then(
+      () => false,
+      () => true,
+    );
   }
 
   /** Logs an unhandled rejection if closing this connection can have caused it. Returns whether it did. */

@@ -23,9 +23,9 @@ test('a rejection that the second copy has delayed fails the process after its s
   const program = `
     await import('${bundle.href}?first');
     const { delayRejections } = await import('${bundle.href}?second');
-    const stop = delayRejections(() => true, 'SIGTERM');
+    const stop = delayRejections(() => true);
     Promise.reject(new Error('delayed'));
-    await stop(true);
+    await stop(true, 'SIGTERM');
     setTimeout(() => {}, 10_000);
     process.kill(process.pid, 'SIGTERM');
   `;
