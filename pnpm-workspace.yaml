@@ -10,34 +10,29 @@ verifyDepsBeforeRun: install
 ignoreScripts: true
 
 # Versions that several packages use. Published packages list their runtime dependencies directly, because an installation
-# from git cannot read the catalog. Newer major versions are omitted where they require Node.js 22.
+# from git cannot read the catalog. Keyv and @keyv/redis stay at 5, because cache-manager works only with Keyv 5.
 catalog:
   '@keyv/redis': ^5.1.6
-  commander: ^14.0.3
+  commander: ^15.1.0
   ioredis: ^6.2.0
   iovalkey: ^0.4.0
   keyv: ^5.6.0
   picocolors: ^1.1.1
-  '@valkey/valkey-glide': ^2.5.3
+  '@valkey/valkey-glide': ^2.6.2
   redis: ^6.4.0
 
 # The cache's tests have Keyv 5 under the name `keyv`, so @keyv/redis 6 needs its own copy of Keyv 6.
 packageExtensions:
   '@keyv/redis@6':
     dependencies:
-      keyv: ^6.2.0
+      keyv: ^6.3.0
 
-# The newest versions of these require Node.js 22. These versions also run on Node.js 20.
 overrides:
   '@keyv/redis@6>keyv:peer': '-'
-  ast-kit@^3: 3.0.0-beta.1
-  '@babel/helper-string-parser@^8': 8.0.0-rc.3
-  '@babel/helper-validator-identifier@^8': 8.0.0-rc.3
-  '@babel/parser@^8': 8.0.0-rc.3
-  '@babel/types@^8': 8.0.0-rc.3
-  cacheable>qified: ^0.10.1
-  # tsdown needs TypeScript 5 or 6 only to generate declarations, which oxc does here.
-  tsdown>typescript:peer: ^7.0.0
-  rolldown-plugin-dts>typescript:peer: ^7.0.0
-  # The last SDK for Node.js 20 does not list the newest API, which is backward compatible.
-  '@opentelemetry/api:peer': ^1.9.0
+  # The suite is given our Vitest, so its types must be the same.
+  '@keyv/test-suite>vitest': ^5.1.2
+  '@keyv/test-suite>@vitest/coverage-v8': '-'
+
+permissions:
+  tsdown:
+    skills: false

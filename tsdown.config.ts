@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { defineConfig, type Rolldown } from 'tsdown';
-import { disposeFallback } from './tsdown.plugins.ts';
 
 type Exports = Record<string, string | { '@switchmaster/source'?: string }>;
 
@@ -29,9 +28,9 @@ export default defineConfig({
   entry,
   format: ['esm', 'cjs'],
   platform: 'node',
-  target: 'node20.19',
+  target: 'node26',
   sourcemap: true,
-  plugins: [requireInCommonJs, disposeFallback],
+  plugins: [requireInCommonJs],
   outputOptions: {
     // Node.js keeps the source text of loaded modules in memory. Editors read the JSDoc from the declaration files.
     comments: { jsdoc: false },
@@ -43,7 +42,7 @@ export default defineConfig({
   failOnWarn: true,
   checks: { legacyCjs: false },
   // TypeScript 7 has no compiler API for a bundler to call: oxc writes the declarations, one file at a time.
-  dts: { oxc: true, sourcemap: true },
+  dts: { generator: 'oxc', sourcemap: true },
   // Bundle no dependency or workspace package: each must be declared in package.json.
   deps: { onlyBundle: [] },
   outExtensions: ({ format }) =>

@@ -1,6 +1,5 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { defineConfig, type UserConfig } from 'tsdown';
-import { disposeFallback } from './tsdown.plugins.ts';
 
 // Builds the single package for `npm install git+https://…`. It exports `@switchmaster/ioredis` as `./ioredis`, and so on.
 
@@ -24,18 +23,17 @@ for (const folder of readdirSync('packages')) {
 const common: UserConfig = {
   alias,
   platform: 'node',
-  target: 'node20.19',
+  target: 'node26',
   tsconfig: 'tsconfig.base.json',
-  plugins: [disposeFallback],
   logLevel: 'warn',
   checks: { legacyCjs: false },
-  dts: { oxc: true },
+  dts: { generator: 'oxc' },
   outputOptions: {
     comments: { jsdoc: false },
     // See tsdown.config.ts.
     codeSplitting: { groups: [{ name: 'runtime', test: /rolldown[:/]runtime/ }] },
   },
-  deps: { skipNodeModulesBundle: true },
+  deps: { neverBundle: true, alwaysBundle: Object.keys(alias) },
   outExtensions: ({ format }) =>
     format === 'cjs' ? { js: '.cjs', dts: '.d.cts' } : { js: '.mjs', dts: '.d.mts' },
 };

@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: npx --yes pnpm@12 install
       # The simulated pods are network namespaces, which only root can create.
       - run: sudo env "PATH=$PATH" node scripts/run/source.mjs apps/bench/src/main.ts chaos ${{ matrix.test }}

@@ -13,12 +13,12 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # All groups of `.ci/run`. The other jobs repeat the tests on other versions.
+  # All groups of `.ci/run`. The other jobs run every scenario, and other servers and runtimes.
   check:
     name: check (${{ matrix.group }})
     runs-on: ubuntu-latest
     # `.ci/run` installs servers and a browser from Debian.
-    container: { image: 'node:20-bookworm', options: --init }
+    container: { image: 'node:26-bookworm', options: --init }
     timeout-minutes: 120
     strategy:
       fail-fast: false
@@ -32,18 +32,14 @@ jobs:
       - run: .ci/run ${{ matrix.group }}
 
   test:
-    name: test (Node ${{ matrix.node }})
+    name: test (all scenarios)
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: npx --yes pnpm@12 test --all
 
   # These images have the server on PATH, where the tests find it.
@@ -63,7 +59,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       # The same files as in scripts/matrix/main.mjs.
       - run: >-
           npx --yes pnpm@12 test --all packages/core/test packages/testing conformance packages/cache-manager/test
@@ -77,5 +73,5 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: npx --yes pnpm@12 matrix --runtime bun,deno

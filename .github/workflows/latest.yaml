@@ -28,7 +28,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npx --yes pnpm@12 update --recursive --latest ioredis @ioredis/commands iovalkey redis @redis/client @valkey/valkey-glide bullmq
       - run: npx --yes pnpm@12 test --all conformance packages/ioredis packages/node-redis packages/valkey-glide
 
@@ -39,7 +39,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npx --yes pnpm@12 update --recursive --latest ioredis iovalkey redis @redis/client
       # Without --latest, to stay within the supported ranges: the store depends on Keyv 5.
       - run: npx --yes pnpm@12 update --recursive keyv keyv6 cache-manager '@nestjs/*'

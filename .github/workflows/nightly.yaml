@@ -13,7 +13,7 @@ jobs:
   search:
     runs-on: ubuntu-latest
     # `.ci/run` installs servers and a browser from Debian.
-    container: { image: 'node:20-bookworm', options: --init }
+    container: { image: 'node:26-bookworm', options: --init }
     timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7

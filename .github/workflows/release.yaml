@@ -12,7 +12,7 @@ jobs:
     name: check (${{ matrix.group }})
     runs-on: ubuntu-latest
     # `.ci/run` installs servers and a browser from Debian.
-    container: { image: 'node:20-bookworm', options: --init }
+    container: { image: 'node:26-bookworm', options: --init }
     timeout-minutes: 120
     strategy:
       fail-fast: false
@@ -39,13 +39,12 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
       - run: npx --yes pnpm@12.31.0 install
       # Opens a pull request while there are changesets; publishes once it is merged.
-      - uses: changesets/action@a45c4d594aa4e2c509dc14a9f2b3b67ba3780d0d # v1.9.0
+      - uses: changesets/action@8e7ff653316c02f4d48119ea3c54515d9625d65a # v2.2.0
         with:
-          version: npx --yes pnpm@12.31.0 run version
-          publish: npx --yes pnpm@12.31.0 run release
+          version-script: npx --yes pnpm@12.31.0 run version
+          publish-script: npx --yes pnpm@12.31.0 run release
         env:
-          GITHUB_TOKEN: ${{ github.token }}
           PNPM_CONFIG_PROVENANCE: 'true'

@@ -6,7 +6,7 @@ export default defineConfig({
   entry: ['src/bin.ts'],
   format: 'esm',
   platform: 'node',
-  target: 'node20.19',
+  target: 'node26',
   sourcemap: true,
   outputOptions: { comments: { jsdoc: false }, sourcemapExcludeSources: true },
   inputOptions: { resolve: { conditionNames: ['@switchmaster/source', 'import', 'node', 'default'] } },

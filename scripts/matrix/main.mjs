@@ -42,10 +42,10 @@ const list = (text) =>
     .filter(Boolean);
 const command = new Command('matrix')
   .description(
-    'Runs all tests on each version of Node.js, the server tests on each server, and a smoke test on each other runtime. Without options, it uses everything that this machine can download.',
+    'Runs all tests on Node.js, the server tests on each server, and a smoke test on each other runtime. Without options, it uses everything that this machine can download.',
   )
   .argument('[files...]', 'run only these test files')
-  .option('--node <majors>', 'major versions of Node.js, such as 22,24', list)
+  .option('--node <majors>', 'major versions of Node.js, such as 26,27', list)
   .option(
     '--server <servers>',
     `${servers.join(', ')}, redis-8 or valkey-9 (any minor version), or paths`,
@@ -73,7 +73,7 @@ function planCells({ failovers, ...selected }, files) {
     );
   }
   const everything = () => ({
-    node: ['20', '22', '24', '26'],
+    node: [defaults.node],
     server: availableServers(),
     runtime: runtimes,
   });

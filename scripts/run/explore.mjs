@@ -42,7 +42,7 @@ async function bundle(bugName) {
     input: fileURLToPath(main),
     platform: 'node',
     // The adapters look for their libraries from their own location.
-    transform: { target: 'node20.19', define: { 'import.meta.url': JSON.stringify(main.href) } },
+    transform: { target: 'node26', define: { 'import.meta.url': JSON.stringify(main.href) } },
     resolve: { conditionNames: ['@switchmaster/source', 'node', 'import'] },
     external: (id, _, isResolved) => isResolved && id.includes('/node_modules/'),
     plugins: bugName ? [planting(bugName)] : [],

@@ -21,7 +21,7 @@ export async function bundleProgram(source: string): Promise<string> {
     input: join(root, source),
     platform: 'node',
     tsconfig: true,
-    transform: { target: 'node20.19' },
+    transform: { target: 'node26' },
     resolve: { conditionNames: ['@switchmaster/source', 'node', 'import'] },
     external: (id, _, isResolved) => isResolved && id.includes('/node_modules/'),
     plugins: [keepImportMetaUrl],

@@ -13,6 +13,6 @@ test('the test kit starts a cluster, and fails it over', async () => {
     expect(await after.command('SET', 'key', 'value')).toBe('OK');
   } finally {
     // This is the method that a compiled `await using` calls.
-    await cluster[Symbol.asyncDispose ?? Symbol.for('Symbol.asyncDispose')]();
+    await cluster[Symbol.asyncDispose]();
   }
 });

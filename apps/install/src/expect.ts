@@ -32,7 +32,7 @@ async function runProgram(project: TempProject, program: string): Promise<string
   const { code } = await transform(program, {
     loader: 'ts',
     format: isCommonJs ? 'cjs' : 'esm',
-    target: 'node20',
+    target: 'node26',
     tsconfigRaw: { compilerOptions: { experimentalDecorators: true } },
   });
   return await project.runFile(isCommonJs ? 'main.cjs' : 'app.mjs', code);

@@ -6,9 +6,8 @@ import { TempProject } from './temp-project.ts';
 
 /** Runs each CommonJS program, and its ESM version, with only the files that Vercel's file tracing would deploy. */
 export async function expectTraced(project: TempProject, programs: readonly string[]): Promise<void> {
-  // Node.js 20.19 applies the export condition `module-sync`, which lru-cache has, but the tracer assumes so only from 22.
   // The cache lets it parse each library once. Its keys are paths, so each program needs its own name.
-  const options = { base: project.path, moduleSyncCatchall: true, cache: {} };
+  const options = { base: project.path, cache: {} };
   const files = programs.flatMap((code, i) => [
     { name: `traced-${i}.cjs`, code },
     { name: `traced-${i}.mjs`, code: toEsm(code) },

@@ -124,7 +124,7 @@ it.each<[string, number, () => Store]>([
   ['a Keyv whose store has one', 0, () => new Keyv({ store: bare({ namespace: 'cache' }), namespace: '' })],
   ['createStore()', 0, () => ours({})],
 ])('%s without a namespace keeps its keys, with %i warnings', async (_, count, create) => {
-  await autoDisconnect(create()).set('a', 1, 0);
+  await autoDisconnect(create()).set('a', 1, 600_000);
   expect([await master.keys(), master.warnings.length]).toEqual([['cache::a'], count]);
 });
 

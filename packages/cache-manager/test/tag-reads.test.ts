@@ -1,18 +1,38 @@
 // Cacheable takes an entry for valid unless it finds it stale, and deletes a stale one.
 
 import { CacheTags } from '@cacheable/utils';
+import { CacheTags as CacheTags2 } from 'cacheable-utils2';
 import { Keyv } from 'keyv';
+import { Keyv as Keyv6 } from 'keyv6';
 import { describe, expect, it } from 'vitest';
-import { after, SimulatedStores, type Process } from './simulated-stores.ts';
+import type { SwitchmasterStore } from '../src/index.ts';
+import { after, ignore, SimulatedStores, type Process } from './simulated-stores.ts';
 
 const world = new SimulatedStores();
 
-describe.each([false, true])('with throwOnErrors %s', (throwOnErrors) => {
+type Tags = Pick<CacheTags, 'setKeyTags' | 'invalidateTag' | 'getStaleKeys'>;
+
+const versions: Record<string, (store: SwitchmasterStore) => Tags> = {
+  2: (store) =>
+    new CacheTags2({
+      store: new Keyv({ store, namespace: 'cache', useKeyPrefix: false }).on('error', ignore),
+    }),
+  3: (store) => {
+    const keyv = new Keyv6({ store, namespace: 'cache' });
+    keyv.on('error', ignore);
+    return new CacheTags({ store: keyv });
+  },
+};
+
+const setups = Object.entries(versions).flatMap(([version, tagsOn]) =>
+  [false, true].map((throwOnErrors) => ({ version, tagsOn, throwOnErrors })),
+);
+
+describe.each(setups)('Cacheable $version, throwOnErrors $throwOnErrors', ({ tagsOn, throwOnErrors }) => {
   /** The entry `invalid` has an older version of its tag than `valid`. */
-  async function withTwoEntries(): Promise<[CacheTags, Process]> {
+  async function withTwoEntries(): Promise<[Tags, Process]> {
     const process = world.start({ throwOnErrors });
-    const store = new Keyv({ store: process.store, namespace: 'cache', useKeyPrefix: false });
-    const tags = new CacheTags({ store: store.on('error', () => {}) });
+    const tags = tagsOn(process.store);
     await after(50, tags.setKeyTags('invalid', ['product']));
     await after(50, tags.invalidateTag('product'));
     await after(50, tags.setKeyTags('valid', ['product']));

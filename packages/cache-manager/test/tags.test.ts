@@ -1,4 +1,4 @@
-import { CacheTags } from '@cacheable/utils';
+import { CacheTags } from 'cacheable-utils2';
 import { SwitchmasterError } from '@switchmaster/core';
 import { until } from '@switchmaster/testing';
 import { Redis } from 'ioredis';

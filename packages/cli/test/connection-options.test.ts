@@ -495,9 +495,12 @@ sentinel known-sentinel other 10.0.1.9 26379 ${'c'.repeat(40)}
   it.each(['tls', 'tls-client'])('provides the encrypted key in %s-key-file', async (prefix) => {
     const { cert, key: plain } = selfSignedCertificate();
     const passphrase = 'two words';
-    const key = String(
-      createPrivateKey(plain).export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase }),
-    );
+    const key = createPrivateKey(plain).export({
+      type: 'pkcs8',
+      format: 'pem',
+      cipher: 'aes-256-cbc',
+      passphrase,
+    });
     const text = `${conf}tls-replication yes
       tls-key-file unused.pem
       ${prefix}-cert-file ${await file('conf-cert.pem', cert)}

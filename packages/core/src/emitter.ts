@@ -37,7 +37,7 @@ export class Emitter<Events> {
   }
 }
 
-/** If a channel is garbage collected, Node.js 20 can also remove a newer one of that name, with its subscribers. */
+/** Node.js holds a channel without subscribers only weakly, and would create it again after each garbage collection. */
 const channels: Record<string, Channel> = {};
 
 /** Publishes on the diagnostics channel `switchmaster:<name>`. */

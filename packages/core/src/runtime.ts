@@ -5,3 +5,9 @@ export const isNode: boolean = !('deno' in process.versions) && !('bun' in proce
 export function canResetTls(): boolean {
   return !/^1\.[0-4]\./.test(process.versions['bun'] ?? '');
 }
+
+/** A preload hook may be added to an image with any Node.js. An older one could connect, and fail only in a failover. */
+export function checkNodeVersion(packageName: string): void {
+  if (isNode && Number.parseInt(process.versions.node, 10) < 26)
+    throw new Error(`${packageName} needs Node.js 26 or later, but this is ${process.version}.`);
+}

@@ -19,12 +19,6 @@ function condition(): { attempt: () => string | undefined; value: string | undef
   return state;
 }
 
-function withResolvers(): { promise: Promise<string>; resolve: (value: string) => void } {
-  let resolve: (value: string) => void = () => {};
-  const promise = new Promise<string>((done) => (resolve = done));
-  return { promise, resolve };
-}
-
 const listeners = (signal: AbortSignal): number => getEventListeners(signal, 'abort').length;
 
 const timers: NodeJS.Timeout[] = [];
@@ -186,7 +180,7 @@ describe('untilAborted', () => {
 
   it('discards a result that arrives after the abort', async () => {
     const late: string[] = [];
-    const socket = withResolvers();
+    const socket = Promise.withResolvers<string>();
     const controller = new AbortController();
     const waiting = untilAborted(socket.promise, controller.signal, (value) => late.push(value), diagnose);
     controller.abort(new Error('enough'));

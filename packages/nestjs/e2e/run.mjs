@@ -33,7 +33,7 @@ async function check(name, work) {
 const { folder: packed, tarballs } = await pack();
 try {
   for (const application of applications) {
-    let folder;
+    let folder = '';
     await check(`${application}: npm install and tsc`, async () => {
       folder = await install(application, tarballs);
     });

@@ -22,8 +22,8 @@ export const libraries: [name: string, library: Library][] = [
 export function withoutPause(library: typeof redis5): Library {
   return {
     ...library,
-    createClient: (options: never) => {
-      const client = library.createClient(options);
+    createClient: (options: unknown) => {
+      const client = library.createClient(options as never);
       const { _self: self } = client as unknown as { readonly _self: object };
       Object.assign(self, {
         _pause: undefined,

@@ -149,16 +149,15 @@ test('NODE_DEBUG shows each client and each decision of both hooks, without keys
 });
 
 test.each([
-  ['node-redis', '18.20.5', '20.19', hookFile],
-  ['ioredis', '18.20.5', '20.19', ioredisHookFile],
-  ['ioredis', '22.2.0', '22.3', ioredisHookFile],
-])('the hook for %s on Node.js %s asks for %s', async (library, version, needed, file) => {
-  const simulate = `delete process.getBuiltinModule; Object.defineProperty(process.versions, 'node', { value: '${version}' })`;
+  ['node-redis', hookFile],
+  ['ioredis', ioredisHookFile],
+])('the hook for %s refuses an older Node.js', async (library, file) => {
+  const simulate = `Object.defineProperty(process.versions, 'node', { value: '24.11.0' })`;
   const program = new ChildApp(interrupted, {}, [
     '--import',
     `data:text/javascript,${simulate}`,
     '--import',
     file,
   ]);
-  expect(await program.end()).toContain(`Error: @switchmaster/${library} needs Node.js ${needed} or later`);
+  expect(await program.end()).toContain(`Error: @switchmaster/${library} needs Node.js 26 or later`);
 });

@@ -1,11 +1,4 @@
-import {
-  createPrivateKey,
-  generateKeyPairSync,
-  randomBytes,
-  sign,
-  type KeyObject,
-  type KeyPairKeyObjectResult,
-} from 'node:crypto';
+import { createPrivateKey, generateKeyPairSync, randomBytes, sign, type KeyObject } from 'node:crypto';
 import { isIP, isIPv6 } from 'node:net';
 import type { ClusterTls } from './cluster/cluster-options.ts';
 
@@ -50,12 +43,12 @@ export function issueCertificate(authority: ClusterTls, options: CertificateOpti
   return { key: toPem(keys.privateKey), cert, ca: authority.cert };
 }
 
-function newKeys(): KeyPairKeyObjectResult {
+function newKeys(): Record<'publicKey' | 'privateKey', KeyObject> {
   return generateKeyPairSync('ec', { namedCurve: 'P-256' });
 }
 
 function toPem(key: KeyObject): string {
-  return String(key.export({ type: 'pkcs8', format: 'pem' }));
+  return key.export({ type: 'pkcs8', format: 'pem' });
 }
 
 function certificate(

@@ -35,8 +35,8 @@ export class ReplicaRoute {
 
   constructor(source: Resolver | Deployment, options: GlideOptions) {
     const { pubsubSubscriptions: _, ...own } = options;
-    let onReady = (): void => {};
-    this.#repeated = new Promise((resolve) => (onReady = resolve));
+    const { promise, resolve: onReady } = Promise.withResolvers<void>();
+    this.#repeated = promise;
     this.connection = new LoopbackConnection(source, own, streamOptionsOf(own), {
       onReady: () => this.connection.client && onReady(),
       onError: () => {},

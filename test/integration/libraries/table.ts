@@ -34,5 +34,6 @@ export const libraries: readonly Library[] = [
   },
   { name: 'connect-redis', load: async () => (await import('./workloads/connect-redis.ts')).start },
   { name: 'cache-manager', load: async () => (await import('./workloads/caches.ts')).cacheManager },
-  { name: 'Cacheable', load: async () => (await import('./workloads/caches.ts')).cacheable },
+  { name: 'Cacheable 2', load: async () => (await import('./workloads/caches.ts')).cacheable2 },
+  { name: 'Cacheable 3', load: async () => (await import('./workloads/caches.ts')).cacheable3 },
 ];

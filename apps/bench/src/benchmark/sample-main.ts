@@ -35,7 +35,7 @@ async function latency(blockMs: number): Promise<number> {
     pending.push(client.set('key', value).then(() => latenciesMs.push(performance.now() - at)));
     while (performance.now() < at + blockMs);
   };
-  // Block inside the timer callback. After `await sleep(1)`, Node.js 20 may skip a poll phase if the process
+  // Block inside the timer callback. After `await sleep(1)`, Node.js may skip a poll phase if the process
   // has any other timer.
   for (const end = performance.now() + latencyDurationMs; performance.now() < end;)
     await new Promise((resolve) => setTimeout(() => resolve(writeAndBlock()), 1));

@@ -68,7 +68,7 @@ async function compile(): Promise<string> {
   await Rolldown.build({
     input: source,
     platform: 'node',
-    transform: { target: 'node20.19' },
+    transform: { target: 'node26' },
     // Except for the helpers that the compiler itself adds.
     external: (id) => /^(?!@oxc-project)[@a-z]/.test(id),
     output: { file },

@@ -33,9 +33,9 @@ export async function buildRelease(commit?: string): Promise<Release> {
       input,
       platform: 'node',
       tsconfig: join(root, 'tsconfig.base.json'),
-      transform: { target: 'node20.19' },
+      transform: { target: 'node26' },
       resolve: { conditionNames: [condition, 'node', 'import'] },
-      checks: { pluginTimings: false },
+      checks: { bundlerTimings: false },
       plugins: [packagesFrom(sources)],
       output: { dir, entryFileNames: `${name}.mjs`, chunkFileNames: `${name}-[hash].mjs` },
     });

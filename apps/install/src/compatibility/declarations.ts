@@ -12,7 +12,7 @@ export async function expectDeclarations(): Promise<void> {
   await using project = await TempProject.create([
     ...libraries.map((library) => `${library.name}@file:${join(root, 'tarballs', tarballOf(library))}`),
     ...[...peerRanges].map(([name, range]) => `${name}@${range}`),
-    '@types/node@20',
+    '@types/node@26',
     'rxjs@7',
     // TypeScript 7 has no compiler API.
     'typescript@6',

@@ -8,9 +8,11 @@ import {
   type UrlParts,
 } from '@switchmaster/core/internal/cli';
 
+const plainScheme = /^(redis|valkey)s?:/i;
+
 /** Whether the scheme of a URL lacks `+sentinel`. */
 export function isPlainUrl(url: string | undefined): url is string {
-  return url !== undefined && /^(redis|valkey)s?:/i.test(url);
+  return url !== undefined && plainScheme.test(url);
 }
 
 /** The URLs in a list of sentinels, as one string. They cannot be reduced to addresses without losing TLS and credentials. */
@@ -58,7 +60,7 @@ export function asSingleUrl(text: string): string {
 
 /** Turns `redis://s1:26379/2` into `redis+sentinel://s1:26379?db=2`. */
 export function asSentinelUrl(text: string): string {
-  if (!isPlainUrl(text)) return text;
+  if (!plainScheme.test(text)) return text;
   return partsOf(text)
     .map((parts) => formatServers(parts, parts.scheme.replace(/^\w+$/, '$&+sentinel')))
     .join(',');

@@ -1,5 +1,4 @@
 import type { Row } from '../servers/replies.ts';
-import { groupBy } from '../terminal/format.ts';
 import { hasFlag } from './snapshot.ts';
 
 /**
@@ -12,7 +11,7 @@ import { hasFlag } from './snapshot.ts';
 export function listedTwice(rows: readonly Row[]): Row[][] {
   const runIdOf = (row: Row): string => row.get('runid') ?? '';
   const identified = rows.filter((row) => runIdOf(row) !== '' && !hasFlag(row, 's_down'));
-  return [...groupBy(identified, runIdOf).values()].filter((entries) => entries.length > 1);
+  return [...Map.groupBy(identified, runIdOf).values()].filter((entries) => entries.length > 1);
 }
 
 /** The addresses under which the entries were added. Their `ip` can be equal if `announce-hostnames` has changed since. */

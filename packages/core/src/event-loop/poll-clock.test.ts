@@ -76,7 +76,7 @@ test('a follower is called once the event loop runs', async () => {
 });
 
 test('a callback that throws does not strand the others', async () => {
-  const [uncaught, callback] = [vi.fn<(error: Error) => void>(), vi.fn<() => void>()];
+  const [uncaught, callback] = [vi.fn<(error: unknown) => void>(), vi.fn<() => void>()];
   const error = new Error('from a listener');
   process.setUncaughtExceptionCaptureCallback(uncaught);
   onTestFinished(() => process.setUncaughtExceptionCaptureCallback(null));

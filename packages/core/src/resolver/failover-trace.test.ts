@@ -10,7 +10,7 @@ const hold = { ...common, reason: 'failover', master: A, candidate: B } as const
 const release = { ...common, reason: 'aborted', master: A, heldMs: 12 } as const;
 const move = { ...common, reason: 'promotion', from: A, to: B, configEpoch: 1, phases: {} } as const;
 
-const channel = tracingChannel<unknown, FailoverMessage>('switchmaster:failover');
+const channel = tracingChannel<FailoverMessage>('switchmaster:failover');
 let calls: [string, object][] = [];
 /** Unit tests share a process, so this ignores the events of other master names. */
 const tell =

@@ -19,7 +19,7 @@ export interface FailoverMessage {
 
 type TracedEvent = ReturnType<typeof toEvent>;
 
-const channels = tracingChannel<unknown, FailoverMessage>('switchmaster:failover');
+const channels = tracingChannel<FailoverMessage>('switchmaster:failover');
 
 /** Publishes the failovers of one master on the tracing channel. */
 export class FailoverTrace {

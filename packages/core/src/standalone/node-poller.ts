@@ -43,10 +43,8 @@ export class NodePoller {
     const queries = new Map<string, Promise<NodeReport>>();
     const rows: NodeReport[][] = [];
     const finished = new AbortController();
-    let startGracePeriod = (): void => {};
-    const gracePeriod = new Promise<void>((resolve) => (startGracePeriod = resolve)).then(() =>
-      sleep(discoveryTimeoutMs, finished.signal),
-    );
+    const firstMaster = Promise.withResolvers<void>();
+    const gracePeriod = firstMaster.promise.then(() => sleep(discoveryTimeoutMs, finished.signal));
     const query = async (target: Target, row: number, column: number): Promise<void> => {
       const pending = queries.get(routeKey(target)) ?? this.#query(target, false);
       queries.set(routeKey(target), pending);
@@ -55,7 +53,7 @@ export class NodePoller {
       this.#hostNames.recordRunId(report);
       if (!report.isListed || !isMaster(report)) return;
       this.#master.isFound = true;
-      startGracePeriod();
+      firstMaster.resolve();
     };
     const all: Promise<unknown>[] = addresses.map(async (node, row) => {
       const targets = await this.#hostNames.resolve(node);

@@ -1,7 +1,7 @@
 import type { Query, Restriction } from '../auth/permissions.ts';
 import { now } from '../clock.ts';
 import { commandName, isUnsupportedOrDenied, type Command } from './command.ts';
-import type { Reply, ReplyError } from './resp/reply.ts';
+import { ReplyError, type Reply } from './resp/reply.ts';
 
 interface QueryConnection {
   requestAll(commands: readonly Command[]): Promise<Reply[]>;
@@ -40,7 +40,8 @@ export class CommandFallbacks {
       remaining = [];
       for (const [at, { index, query, command }] of batch.entries()) {
         const reply = replies[at];
-        if (query.degradation === undefined || !isUnsupportedOrDenied(reply)) results[index] = reply;
+        const isDenied = reply instanceof ReplyError && isUnsupportedOrDenied(reply);
+        if (query.degradation === undefined || !isDenied) results[index] = reply;
         else {
           this.markDenied(connection, query, command, reply);
           remaining.push(index);

@@ -15,8 +15,8 @@ const transientErrorPattern =
 /**
  * Whether the reply means that the command is unsupported or not permitted. Managed services word this in many ways.
  */
-export function isUnsupportedOrDenied(reply: unknown): reply is ReplyError {
-  if (!(reply instanceof ReplyError) || transientErrorPattern.test(reply.message)) return false;
+export function isUnsupportedOrDenied(reply: ReplyError): boolean {
+  if (transientErrorPattern.test(reply.message)) return false;
   // An "unknown command" error echoes the arguments, so it can mention AUTH without being an auth error.
   return reply.code === 'NOPERM' || /^ERR unknown/i.test(reply.message) || !isAuthError(reply);
 }

@@ -77,8 +77,7 @@ export class Login {
       this.#isResp3 = true;
       return true;
     }
-    const error: unknown = reply;
-    if (isUnsupportedOrDenied(error) || isNoPasswordSet(reply)) return false;
+    if (isUnsupportedOrDenied(reply) || isNoPasswordSet(reply)) return false;
     // Some servers reply NOAUTH even though `HELLO` included the password.
     if (password !== undefined && reply.code === 'NOAUTH') return false;
     if (this.#mayRetryWithoutCredentials(credentials) && isAuthError(reply)) return this.hello({});

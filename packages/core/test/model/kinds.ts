@@ -1,4 +1,5 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { check } from './check.ts';
 import { realSubject, type Subject } from './client/load-core.ts';
 import { evictionHistories, evictionScript } from './scenarios/eviction.ts';
 import { fuzzHistories, runFuzzHistory } from './scenarios/fuzz.ts';
@@ -116,7 +117,7 @@ export async function search(
 ): Promise<SearchResult> {
   const { histories: arbitrary, run } = kinds[kind];
   const counts: Record<string, number> = {};
-  const property = fc.asyncProperty(
+  const property = fc.property(
     arbitrary.map((one) => ({ ...(one as object), ...fixed })),
     async (history) => {
       const { violation, remarks = [] } = await run(history, { subject, withTrace: false });
@@ -127,7 +128,7 @@ export async function search(
   );
   const extent =
     path === undefined ? { numRuns: runs, endOnFailure: !shrink } : { path, numRuns: 1, endOnFailure: true };
-  const { numRuns, counterexample, counterexamplePath } = await fc.check(property, { seed, ...extent });
+  const { numRuns, counterexample, counterexamplePath } = await check(property, { seed, ...extent });
   if (counterexample === null) return { numRuns, counts, failure: undefined };
   const [history] = counterexample;
   const outcome = await run(history, { subject, withTrace: true });

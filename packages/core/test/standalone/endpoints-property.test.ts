@@ -1,6 +1,6 @@
 import { requireLoopbacks } from '@switchmaster/test-support/loopbacks';
 import { until } from '@switchmaster/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { sleep } from '../../src/clock.ts';
 import { createResolver, type Resolver } from '../../src/index.ts';
@@ -137,7 +137,7 @@ it.each<Setup>([
   async (setup) => {
     const possible = changes.filter((one) => setup.endpoint === 'name' || !/lookup|name|reuse/.test(one));
     const step = fc.tuple(fc.constantFrom(...possible), fc.nat(11), fc.boolean());
-    const histories = fc.sample(fc.noBias(fc.array(step, { minLength: 6, maxLength: 6 })), {
+    const histories = await fc.sample(fc.noBias(fc.array(step, { minLength: 6, maxLength: 6 })), {
       seed: Number(process.env['MODEL_SEED'] ?? 1),
       numRuns: 10,
     });

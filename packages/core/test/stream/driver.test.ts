@@ -16,7 +16,7 @@ import { assertNoLeaks } from '../support/index.ts';
 assertNoLeaks();
 beforeAll(untilClockIsQuiet);
 
-const iteration = (): Promise<void> => new Promise(setImmediate);
+const iteration = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** A stream on a socket in memory, with a resolver that only has a master. */
 async function setUp(options: AdapterStreamOptions = {}) {

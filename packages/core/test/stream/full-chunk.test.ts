@@ -11,7 +11,7 @@ import { untilClockIsQuiet } from '../support/quiet-clock.ts';
 
 beforeAll(untilClockIsQuiet);
 
-const iteration = (): Promise<void> => new Promise(setImmediate);
+const iteration = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** A stream on a socket in memory. */
 async function connect(): Promise<{ stream: Duplex; socket: Duplex }> {

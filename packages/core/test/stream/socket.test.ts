@@ -42,7 +42,7 @@ describe.each(kinds)('%s', (_, create) => {
     return events;
   }
 
-  test('has the public members that net.Socket has in Node.js 20', async () => {
+  test('has the long-standing public members of net.Socket', async () => {
     const socket = open();
     await once(socket, 'connect');
     const members = `address bufferSize bytesRead bytesWritten connect destroySoon localAddress localFamily localPort pending

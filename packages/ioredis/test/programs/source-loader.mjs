@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { register } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
 
+// oxlint-disable-next-line typescript/no-deprecated -- only an asynchronous loader has this effect
 if (isMainThread) register(import.meta.url);
 
 export async function load(url, context, next) {

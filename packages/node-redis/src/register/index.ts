@@ -7,7 +7,7 @@ import * as switchmasterNodeModule from 'node:module';
 import { join } from 'node:path';
 import { Hook } from 'require-in-the-middle';
 import { SwitchmasterError } from '@switchmaster/core';
-import { logRestrictions, preloadSettings } from '@switchmaster/core/internal';
+import { checkNodeVersion, logRestrictions, preloadSettings } from '@switchmaster/core/internal';
 import { isSentinelClass, sentinelFile } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { patchClass } from './hook.ts';
@@ -38,8 +38,7 @@ export function register(redis: object): void {
 }
 
 if (isEnabled) {
-  if (Number.parseInt(process.versions.node, 10) < 20)
-    throw new Error(`@switchmaster/node-redis needs Node.js 20.19 or later, but this is ${process.version}.`);
+  checkNodeVersion('@switchmaster/node-redis');
   patchUnseen(['redis', '@redis/client'], patchLoaded);
   logRestrictions(log);
   // oxlint-disable-next-line no-new

@@ -179,8 +179,7 @@ export class Observer implements AsyncDisposable {
 
   async #listen(sentinel: ClusterSentinel, onReady: () => void): Promise<void> {
     while (!this.#closed) {
-      let onClosed = (): void => {};
-      const closed = new Promise<void>((resolve) => (onClosed = resolve));
+      const { promise: closed, resolve: onClosed } = Promise.withResolvers<void>();
       const onMessage = (channel: string, payload: string): void =>
         this.#record({ kind: 'event', ...now(), sentinel: sentinel.address, channel, payload });
       const client = await this.#connect(sentinel, { onMessage, onClose: () => onClosed() });

@@ -81,8 +81,7 @@ export class Launcher {
 
   async start({ command, args, cwd, logFile }: Program): Promise<Launched> {
     const number = ++this.#started;
-    let end: () => void = () => {};
-    const ended = new Promise<void>((resolve) => (end = resolve));
+    const { promise: ended, resolve: end } = Promise.withResolvers<void>();
     const started = new Promise<number>((resolve, reject) => {
       const fail = (): void => reject(new Error(`${command} could not be started in ${cwd}.`));
       this.#callbacks.set(number, {

@@ -2,7 +2,7 @@ import Bull from 'bull';
 import { batchSize, ignore, Tally, type Start } from '../workload.ts';
 
 export const start: Start = ({ name, options, work, wrong }) => {
-  const queue = new Bull<{ item: string }>(name, { redis: options() as object })
+  const queue = new Bull<{ item: string }>(name, { redis: options() })
     .on('error', ignore)
     .on('failed', ({ data }, error) => wrong(`${data.item} failed: ${error.message}`));
   const runs = new Tally();

@@ -1,8 +1,10 @@
 import KeyvRedis from '@keyv/redis';
-import { createStore } from '@switchmaster/cache-manager';
+import { createStore, SwitchmasterStore, type StoreOptions } from '@switchmaster/cache-manager';
 import { createCache } from 'cache-manager';
 import { Cacheable } from 'cacheable';
+import { Cacheable as Cacheable2 } from 'cacheable2';
 import { Keyv } from 'keyv';
+import KeyvRedis6 from 'keyv-redis6';
 import { createSentinel } from 'redis';
 import { ignore, type Setup, type Start, type Workload } from '../workload.ts';
 
@@ -12,12 +14,18 @@ interface Cache {
   del(key: string): Promise<unknown>;
 }
 
-function storeFor({ isPlain, name: namespace, deployment }: Setup): Keyv {
-  // @keyv/redis has no timeouts. Ours would drop a `set()` in an outage, and at random on a busy machine.
-  if (!isPlain)
-    return createStore({ resolver: deployment, namespace, readTimeoutMs: 30_000, writeTimeoutMs: 30_000 });
-  const client = createSentinel({ name: deployment.name, sentinelRootNodes: deployment.sentinels });
-  return new Keyv({ store: new KeyvRedis(client.on('error', ignore) as never), namespace });
+/** @keyv/redis has no timeouts. Ours would drop a `set()` in an outage, and at random on a busy machine. */
+function optionsFor({ name: namespace, deployment }: Setup): StoreOptions {
+  return { resolver: deployment, namespace, readTimeoutMs: 30_000, writeTimeoutMs: 30_000 };
+}
+
+function plainClient({ deployment: { name, sentinels } }: Setup): never {
+  return createSentinel({ name, sentinelRootNodes: sentinels }).on('error', ignore) as never;
+}
+
+function storeFor(setup: Setup): Keyv {
+  if (!setup.isPlain) return createStore(optionsFor(setup));
+  return new Keyv({ store: new KeyvRedis(plainClient(setup)), namespace: setup.name });
 }
 
 function use(cache: Cache, { work, wrong }: Setup): Workload {
@@ -37,8 +45,20 @@ function use(cache: Cache, { work, wrong }: Setup): Workload {
 export const cacheManager: Start = (setup) =>
   use(createCache({ stores: [storeFor(setup).on('error', ignore)] }), setup);
 
-export const cacheable: Start = (setup) => {
-  const cache = new Cacheable({ secondary: storeFor(setup), namespace: setup.name, tags: true, ttl: '1h' });
+export const cacheable2: Start = (setup) =>
+  useTags(
+    new Cacheable2({ secondary: storeFor(setup), namespace: setup.name, tags: true, ttl: '1h' }),
+    setup,
+  );
+
+export const cacheable3: Start = (setup) => {
+  const secondary = setup.isPlain
+    ? new KeyvRedis6(plainClient(setup))
+    : new SwitchmasterStore(optionsFor(setup));
+  return useTags(new Cacheable({ secondary, namespace: setup.name, tags: true, ttl: '1h' }), setup);
+};
+
+function useTags(cache: Cacheable | Cacheable2, setup: Setup): Workload {
   cache.on('error', ignore);
   const withTags: Cache = {
     // A copy in memory would hide what Redis has.
@@ -47,4 +67,4 @@ export const cacheable: Start = (setup) => {
     del: (key) => cache.tags.invalidateTag(key),
   };
   return use(withTags, setup);
-};
+}

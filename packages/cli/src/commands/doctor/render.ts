@@ -7,7 +7,7 @@ import { membersOf } from '../../snapshot/members.ts';
 import { renderMembers } from '../../snapshot/render-members.ts';
 import { severities, type Severity } from '../../diagnosis/rule.ts';
 import type { Snapshot } from '../../snapshot/snapshot.ts';
-import { count, groupBy, list } from '../../terminal/format.ts';
+import { count, list } from '../../terminal/format.ts';
 
 const marks: Readonly<Record<Severity, string>> = { problem: '✗', warning: '!', note: 'i' };
 
@@ -48,7 +48,9 @@ export function renderReport(
 /** Merges findings that differ only in the server. */
 function groupSimilar(findings: readonly Diagnosis[]): Diagnosis[][] {
   return [
-    ...groupBy(findings, ({ rule, severity, why, todo }) => [severity, rule, why, todo].join('\n')).values(),
+    ...Map.groupBy(findings, ({ rule, severity, why, todo }) =>
+      [severity, rule, why, todo].join('\n'),
+    ).values(),
   ];
 }
 

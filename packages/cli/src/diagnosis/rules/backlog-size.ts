@@ -1,4 +1,4 @@
-import { bytes, groupBy, list } from '../../terminal/format.ts';
+import { bytes, list } from '../../terminal/format.ts';
 import { fromNode } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, type NodeSnapshot, usedMemory } from '../../snapshot/snapshot.ts';
@@ -10,7 +10,7 @@ export const backlogSize: Rule = {
   evidence: [fromNode('CONFIG GET')],
   blocksSwitchover: false,
   check({ nodes }) {
-    return [...groupBy(nodes.filter(isTooLarge), describeSizes)].map(([sizes, group]) => ({
+    return [...Map.groupBy(nodes.filter(isTooLarge), describeSizes)].map(([sizes, group]) => ({
       severity: 'warning',
       what: `repl-backlog-size takes ${sizes} at ${list(addressesOf(group))}.`,
       why: 'The backlog counts towards maxmemory. As it fills, the master evicts keys or rejects writes (OOM), even if the data does not grow.',

@@ -1,7 +1,7 @@
 import { fromSentinel } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, monitoringSentinels } from '../../snapshot/snapshot.ts';
-import { groupBy, list } from '../../terminal/format.ts';
+import { list } from '../../terminal/format.ts';
 
 export const configEpoch: Rule = {
   name: 'config-epoch',
@@ -9,7 +9,10 @@ export const configEpoch: Rule = {
   evidence: [fromSentinel('SENTINEL MASTER')],
   blocksSwitchover: false,
   check(snapshot) {
-    const groups = groupBy(monitoringSentinels(snapshot), ({ master }) => master.get('config-epoch') ?? '');
+    const groups = Map.groupBy(
+      monitoringSentinels(snapshot),
+      ({ master }) => master.get('config-epoch') ?? '',
+    );
     if (groups.size < 2) return [];
     const descriptions = [...groups].map(
       ([epoch, sentinels]) => `${epoch} at ${list(addressesOf(sentinels))}`,

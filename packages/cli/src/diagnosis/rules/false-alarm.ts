@@ -12,7 +12,7 @@ import {
   type Snapshot,
   monitoringSentinels,
 } from '../../snapshot/snapshot.ts';
-import { groupBy, list, plural } from '../../terminal/format.ts';
+import { list, plural } from '../../terminal/format.ts';
 import { quote } from '../../terminal/quote.ts';
 
 export const falseAlarm: Rule = {
@@ -28,7 +28,7 @@ export const falseAlarm: Rule = {
         reporters: monitoringSentinels(snapshot).filter((one) => marksAsDown(one, node)),
       }))
       .filter(({ reporters }) => reporters.length > 0);
-    const groups = groupBy(marked, ({ reporters }) => list(addressesOf(reporters)));
+    const groups = Map.groupBy(marked, ({ reporters }) => list(addressesOf(reporters)));
     return [...groups.values()].flatMap((group) => {
       const reporters = group[0]?.reporters ?? [];
       return describe(

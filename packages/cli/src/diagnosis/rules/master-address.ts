@@ -4,7 +4,7 @@ import { monitorMaster } from '../monitoring.ts';
 import { stuckLeaderFirst } from '../recovery/stuck-leader.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, masterOf, monitoringSentinels } from '../../snapshot/snapshot.ts';
-import { groupBy, list } from '../../terminal/format.ts';
+import { list } from '../../terminal/format.ts';
 
 export const masterAddress: Rule = {
   name: 'master-address',
@@ -12,7 +12,7 @@ export const masterAddress: Rule = {
   evidence: [],
   blocksSwitchover: true,
   check(snapshot) {
-    const groups = groupBy(monitoringSentinels(snapshot), (one) =>
+    const groups = Map.groupBy(monitoringSentinels(snapshot), (one) =>
       one.masterAddress ? formatAddress(one.masterAddress) : '',
     );
     if (groups.size < 2) return [];

@@ -8,7 +8,7 @@ import {
   replicasOf,
   type SentinelSnapshot,
 } from '../../snapshot/snapshot.ts';
-import { groupBy, list } from '../../terminal/format.ts';
+import { list } from '../../terminal/format.ts';
 
 type ServerInfo = Pick<NodeSnapshot, 'info'>;
 
@@ -28,7 +28,7 @@ export const mixedVersions: Rule = {
 };
 
 function differentVersions(servers: readonly (NodeSnapshot | SentinelSnapshot)[]): Finding[] {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     servers.filter((one) => versionOf(one) !== ''),
     versionOf,
   );

@@ -6,7 +6,7 @@ import {
   type ReplicaExclusion,
 } from '@switchmaster/core/internal/cli';
 import { toAddress, toNumber } from '../../servers/replies.ts';
-import { groupBy, list, plural } from '../../terminal/format.ts';
+import { list, plural } from '../../terminal/format.ts';
 import { masterState } from '../../snapshot/master-state.ts';
 import { listedReplica, noFailover, workingMaster } from '../evidence.ts';
 import type { Rule } from '../rule.ts';
@@ -30,7 +30,7 @@ export const noEligibleReplica: Rule = {
     // During an outage, the advice that ends the outage is more useful.
     if (isFailingOver || masterState(snapshot) !== 'healthy') return [];
     const hasReplicas = sentinels.some(({ replicas }) => replicas.length > 0);
-    const groups = groupBy(sentinels, (sentinel) => whyNoneIsEligible(sentinel, hasReplicas) ?? '');
+    const groups = Map.groupBy(sentinels, (sentinel) => whyNoneIsEligible(sentinel, hasReplicas) ?? '');
     groups.delete('');
     return [...groups].map(([why, group]) => ({
       severity: 'problem',

@@ -2,7 +2,7 @@ import { formatAddress } from '@switchmaster/core';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, nameOf, type NodeSnapshot, type SentinelSnapshot } from '../../snapshot/snapshot.ts';
 import { credentialsHint } from '../../snapshot/connection-failure.ts';
-import { groupBy, list, sentence, withoutPeriod } from '../../terminal/format.ts';
+import { list, sentence, withoutPeriod } from '../../terminal/format.ts';
 
 export const ownRights: Rule = {
   name: 'own-rights',
@@ -12,7 +12,7 @@ export const ownRights: Rule = {
   check({ nodes, sentinels }) {
     const servers = [...nodes, ...sentinels];
     const rejecting = servers.filter(({ failure }) => failure?.reason === 'refused');
-    const limited = groupBy(
+    const limited = Map.groupBy(
       servers.filter(({ deniedCommands }) => deniedCommands.length > 0),
       ({ kind, deniedCommands }) => `${kind} ${list(deniedCommands)}`,
     );

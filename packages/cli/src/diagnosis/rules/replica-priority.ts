@@ -2,7 +2,7 @@ import { persist } from '../advice.ts';
 import { listedReplica } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, priorityOf, replicasOf, type Snapshot } from '../../snapshot/snapshot.ts';
-import { groupBy, list, plural } from '../../terminal/format.ts';
+import { list, plural } from '../../terminal/format.ts';
 
 export const replicaPriority: Rule = {
   name: 'replica-priority',
@@ -43,7 +43,7 @@ function neverPromoted(snapshot: Snapshot): Finding[] {
  */
 function unequalPriorities(snapshot: Snapshot): Finding[] {
   const replicas = replicasOf(snapshot).filter((node) => Number(priorityOf(snapshot, node)) > 0);
-  const byPriority = groupBy(replicas, (node) => priorityOf(snapshot, node) ?? '');
+  const byPriority = Map.groupBy(replicas, (node) => priorityOf(snapshot, node) ?? '');
   if (byPriority.size < 2) return [];
   const descriptions = [...byPriority].map(([priority, nodes]) => `${list(addressesOf(nodes))}: ${priority}`);
   return [

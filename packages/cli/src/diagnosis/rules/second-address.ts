@@ -3,7 +3,7 @@ import { formatAddress } from '@switchmaster/core';
 import { sameAddress } from '@switchmaster/core/internal';
 import type { Row } from '../../servers/replies.ts';
 import { persist } from '../advice.ts';
-import { groupBy, list } from '../../terminal/format.ts';
+import { list } from '../../terminal/format.ts';
 import { listedNames, listedTwice } from '../../snapshot/listed-twice.ts';
 import { announcedHost, fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
@@ -21,7 +21,7 @@ export const secondAddress: Rule = {
   check(snapshot) {
     // The rule `stale-master` reports a master that is also listed as a replica.
     const entries = snapshot.sentinels.flatMap(({ replicas }) => listedTwice(replicas)).flat();
-    const replicas = [...groupBy(entries, (row) => row.get('runid') ?? '').values()];
+    const replicas = [...Map.groupBy(entries, (row) => row.get('runid') ?? '').values()];
     const master = masterOf(snapshot);
     return [
       ...replicas.map((rows) => describeReplica(rows, snapshot)),

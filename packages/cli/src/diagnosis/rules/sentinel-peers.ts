@@ -9,7 +9,7 @@ import {
   viewsOfSentinel,
   monitoringSentinels,
 } from '../../snapshot/snapshot.ts';
-import { groupBy, list, plural } from '../../terminal/format.ts';
+import { list, plural } from '../../terminal/format.ts';
 
 export const sentinelPeers: Rule = {
   name: 'sentinel-peers',
@@ -24,7 +24,7 @@ const discoveryHint =
 
 function differentLists(snapshot: Snapshot): Finding[] {
   const sentinels = monitoringSentinels(snapshot);
-  const groups = groupBy(sentinels, ({ peers }) => String(peers.length));
+  const groups = Map.groupBy(sentinels, ({ peers }) => String(peers.length));
   const knowsTooFew = sentinels.some(({ peers }) => peers.length + 1 < sentinels.length);
   const knowsTooMany = sentinels.some(({ peers }) => peers.length + 1 > sentinels.length);
   if (groups.size < 2 && !knowsTooFew) return [];
@@ -74,7 +74,7 @@ function markedDownByPeers(snapshot: Snapshot): Finding[] {
  */
 function sharedIds({ sentinels }: Snapshot): Finding[] {
   const known = sentinels.filter(({ id }) => id !== undefined);
-  const groups = [...groupBy(known, ({ id }) => id ?? '').values()];
+  const groups = [...Map.groupBy(known, ({ id }) => id ?? '').values()];
   return groups.filter((group) => group.length > 1).map(describeSharedId);
 }
 

@@ -4,7 +4,7 @@ import type { Finding, Rule } from '../rule.ts';
 import { toNumber } from '../../servers/replies.ts';
 import { configuredDownAfter, currentDownAfter, savedSettings } from '../../temporary-settings/down-after.ts';
 import { addressesOf, type SentinelSnapshot, monitoringSentinels } from '../../snapshot/snapshot.ts';
-import { groupBy, list } from '../../terminal/format.ts';
+import { list } from '../../terminal/format.ts';
 
 const settings = ['quorum', 'down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
 
@@ -26,7 +26,7 @@ function isTemporary(setting: string, { master }: SentinelSnapshot): boolean {
 }
 
 function differences(setting: string, sentinels: readonly SentinelSnapshot[], name: string): Finding[] {
-  const groups = groupBy(sentinels, ({ master }) => master.get(setting) ?? '');
+  const groups = Map.groupBy(sentinels, ({ master }) => master.get(setting) ?? '');
   if (groups.size < 2) return [];
   const common = [...groups].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0] ?? '';
   const number = toNumber(common);

@@ -8,7 +8,7 @@ import {
   type NodeSnapshot,
   type SentinelSnapshot,
 } from '../../snapshot/snapshot.ts';
-import { groupBy, list } from '../../terminal/format.ts';
+import { list } from '../../terminal/format.ts';
 
 interface Denied extends MissingPermission {
   readonly server: NodeSnapshot | SentinelSnapshot;
@@ -38,7 +38,7 @@ export const serverRights: Rule = {
     const missingPermissions = [...snapshot.nodes, ...snapshot.sentinels].flatMap((server) =>
       server.missingPermissions.map((denial): Denied => ({ ...denial, server })),
     );
-    return [...groupBy(missingPermissions, ({ purpose, user }) => `${purpose} ${user}`).values()].flatMap(
+    return [...Map.groupBy(missingPermissions, ({ purpose, user }) => `${purpose} ${user}`).values()].flatMap(
       (group) => describe(group, backupNote(snapshot)),
     );
   },

@@ -1,7 +1,7 @@
 import { fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, type NodeSnapshot, type SentinelSnapshot } from '../../snapshot/snapshot.ts';
-import { count, groupBy } from '../../terminal/format.ts';
+import { count } from '../../terminal/format.ts';
 
 export const singleHost: Rule = {
   name: 'single-host',
@@ -12,7 +12,7 @@ export const singleHost: Rule = {
 };
 
 function majorityOfSentinels(sentinels: readonly SentinelSnapshot[]): Finding[] {
-  const hosts = groupBy(sentinels, ({ announced, address }) => (announced ?? address).host);
+  const hosts = Map.groupBy(sentinels, ({ announced, address }) => (announced ?? address).host);
   const [host, together = []] = [...hosts].find(([, group]) => group.length > sentinels.length / 2) ?? [];
   if (host === undefined || together.length < 2) return [];
   const share = together.length === sentinels.length ? 'All' : `${together.length} of`;

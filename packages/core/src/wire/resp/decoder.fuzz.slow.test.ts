@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Decoder, type Limits } from './decoder.ts';
 import { ProtocolError, type Push, type Reply, ReplyError } from './reply.ts';
@@ -157,9 +157,9 @@ describe('replies split at arbitrary offsets', () => {
   it.each<{ protocol: string; replies: fc.Arbitrary<Sample<Reply | Push>> }>([
     { protocol: 'RESP2', replies: resp2Reply },
     { protocol: 'RESP3', replies: fc.oneof(resp3Reply, push) },
-  ])('decode to the original values, $protocol', ({ replies }) => {
+  ])('decode to the original values, $protocol', async ({ replies }) => {
     const stream = fc.array(replies, { minLength: 1, maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(stream, cuts, (samples, points) => {
         const wire = Buffer.from(samples.map((each) => each.wire).join(''));
         const { got, error: thrown } = decode(cut(wire, points));
@@ -238,8 +238,8 @@ describe.each([
   { is: 'garbage', bytes: garbage },
   { is: 'a damaged stream', bytes: damaged },
 ])('$is', ({ bytes }) => {
-  it('yields only replies within the limits or a ProtocolError', () => {
-    fc.assert(
+  it('yields only replies within the limits or a ProtocolError', async () => {
+    await fc.assert(
       fc.property(bytes, cuts, (wire, points) => {
         const { got, error: thrown } = decode(cut(wire, points), limits);
         expect(thrown === undefined || thrown instanceof ProtocolError).toBe(true);
@@ -254,8 +254,8 @@ describe.each([
     );
   });
 
-  it('yields the same result however it is split', () => {
-    fc.assert(
+  it('yields the same result however it is split', async () => {
+    await fc.assert(
       fc.property(bytes, cuts, fc.boolean(), (wire, points, limited) => {
         const whole = decode([wire], limited ? limits : {});
         const pieces = decode(cut(wire, points), limited ? limits : {});

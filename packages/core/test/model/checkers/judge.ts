@@ -29,8 +29,8 @@ export function judge(
 ): Set<string> {
   const { world, writers, checker, exceptions } = simulation;
   const remarks = new Set<string>();
-  const copies = groupBy(master.list, (tag) => tag);
-  const runs = groupBy(
+  const copies = Map.groupBy(master.list, (tag) => tag);
+  const runs = Map.groupBy(
     world.nodes.flatMap((node) => node.runs).sort((a, b) => a.at - b.at),
     ({ tag }) => tag,
   );
@@ -55,7 +55,7 @@ export function judge(
       return !exception;
     });
     if (remaining.length > 0) remarks.add('allowed: About 1.5 s of writes');
-    for (const [, ofOneMove] of groupBy(remaining, ({ undone }) => `${undone?.at}`))
+    for (const [, ofOneMove] of Map.groupBy(remaining, ({ undone }) => `${undone?.at}`))
       checkEarlyMove(ofOneMove);
   }
   return remarks;
@@ -242,10 +242,4 @@ function arrivedDuringPause(world: Simulation['world'], { tag, calledAt }: Write
 function describe({ tag, writer, calledAt, reply }: Write, runs: readonly Run[]): string {
   const where = runs.map(({ node, at }) => `${node.name} at ${at.toFixed(1)}`).join(' and ') || 'no node';
   return `${tag} of the client '${writer.setup.client}', called at ${calledAt.toFixed(1)}, ran on ${where} and got ${reply}`;
-}
-
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Map<string, Item[]> {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
-  return groups;
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { nextAction } from '../../../src/guard/next-action.ts';
 import { Deployment, type Setup } from '../servers/deployment.ts';
 import { weighted } from '../scenarios/faults.ts';

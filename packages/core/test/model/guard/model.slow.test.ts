@@ -1,17 +1,18 @@
 import { isFullRun } from '@switchmaster/test-support/test-level';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { check } from '../check.ts';
 import type { Decide } from './agent.ts';
 import { guardHistories, runGuardHistory } from './history.ts';
 import { guardMutants } from './mutants.ts';
 
 /** Runs random histories, and returns the first invariant violation. */
 async function search(numRuns: number, seed: number, decide?: Decide): Promise<string | undefined> {
-  const property = fc.asyncProperty(guardHistories, async (history) => {
+  const property = fc.property(guardHistories, async (history) => {
     const { violation } = await runGuardHistory(history, decide);
     if (violation) throw violation;
   });
-  const { errorInstance } = await fc.check(property, { numRuns, seed, endOnFailure: true });
+  const { errorInstance } = await check(property, { numRuns, seed, endOnFailure: true });
   return errorInstance instanceof Error ? errorInstance.message : undefined;
 }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ClientSetup } from '../client/clients.ts';
 import type { WriterSetup } from '../client/writer.ts';
 import type { Setup } from '../servers/deployment.ts';

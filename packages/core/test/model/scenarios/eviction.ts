@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { faultyHistory, between } from './arbitraries.ts';
 import type { BaseHistory, Script, Simulation } from '../simulation.ts';
 

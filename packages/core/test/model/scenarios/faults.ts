@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Deployment } from '../servers/deployment.ts';
 import { affecting } from '../base/fault-log.ts';
 import { client } from '../base/network.ts';

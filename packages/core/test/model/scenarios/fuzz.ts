@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addressKey } from '../../../src/address.ts';
 import { pollTargets } from '../../../src/topology/polling/poll-targets.ts';
 import type { Notice } from '../../../src/topology/replies/sentinel-messages.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { faultyHistory } from './arbitraries.ts';
 import { faults, injectFault, type Clients, type TimedFault } from './faults.ts';
 import type { BaseHistory, Script, Simulation } from '../simulation.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { faultyHistory, between } from './arbitraries.ts';
 import { silentHostExceptions } from '../checkers/silent-host-exceptions.ts';
 import type { Deployment } from '../servers/deployment.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { baseHistory, between } from './arbitraries.ts';
 import { client } from '../base/network.ts';
 import type { BaseHistory, Script, Simulation } from '../simulation.ts';
