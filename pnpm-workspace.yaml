@@ -10,7 +10,7 @@ verifyDepsBeforeRun: install
 ignoreScripts: true
 
 # Versions that several packages use. Published packages list their runtime dependencies directly, because an installation
-# from git cannot read the catalog. Keyv and @keyv/redis stay at 5, because cache-manager works only with Keyv 5.
+# from git cannot read the catalog. Keyv and @keyv/redis stay at 5, because cache-manager depends on Keyv 5.
 catalog:
   '@keyv/redis': ^5.1.6
   commander: ^15.1.0

@@ -6,6 +6,6 @@ export function assertKeyv5(Constructor: new () => object = Keyv): void {
   if ('opts' in new Constructor()) return;
   throw new SwitchmasterError(
     'INVALID_OPTION',
-    `createStore() needs its own dependency keyv@5, but loaded another version. On top of Keyv 6, cache-manager's wrap() never hits and ttl() always returns undefined. Remove the override of \`keyv\`; \`npm ls keyv\` shows it.`,
+    `createStore() needs its own dependency keyv@5, but loaded another version. On top of Keyv 6, an older cache-manager's wrap() never hits. Remove the override of \`keyv\`; \`npm ls keyv\` shows it.`,
   );
 }
