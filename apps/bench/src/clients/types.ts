@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 export interface Login {
   readonly username: string;
   readonly password: string;
-  readonly tls: { readonly ca: string } | undefined;
+  readonly tls: { readonly ca: string; readonly servername: string } | undefined;
 }
 
 /** How a client authenticates, in the form of the resolver's options. */

@@ -58,7 +58,7 @@ export class ApplicationProcess extends RemoteProcess<Application> {
 
   async verify({ host, port }: Address): Promise<ProcessOutcome> {
     const { tls, ...user } = accessOf(this.#cluster, 'default').node;
-    const { clients, events } = await this.call('verify', { host, port, ...user, ...tls });
+    const { clients, events } = await this.call('verify', { host, port, ...user, ca: tls?.ca });
     const lines = this.#proxy?.output.slice(this.#proxyLines) ?? [];
     this.#proxyLines += lines.length;
     const { release, role } = this.spec;

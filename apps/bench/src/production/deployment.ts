@@ -6,6 +6,7 @@ import { type Cluster, type ClusterNode, until } from '@switchmaster/testing';
 import {
   type ConfigFiles,
   type Placement,
+  servername,
   startHosts,
 } from '../../../../packages/testing/src/cluster/start-hosts.ts';
 import type { Access, Login } from '../clients/types.ts';
@@ -49,7 +50,7 @@ function passwordOf(kind: keyof ConfigFiles, user: User): string {
 }
 
 export function accessOf(cluster: Cluster, username: User): Access {
-  const tls = { ca: readFileSync(join(cluster.folder, 'ca.crt'), 'utf8') };
+  const tls = { ca: readFileSync(join(cluster.folder, 'ca.crt'), 'utf8'), servername };
   const login = (kind: keyof Access): Login => ({ username, password: passwordOf(kind, username), tls });
   return { node: login('node'), sentinel: login('sentinel') };
 }
@@ -63,6 +64,7 @@ export function cliEnvironment(cluster: Cluster, user: User): NodeJS.ProcessEnv 
       [`${prefix}_PASSWORD`, passwordOf(kind, user)],
       [`${prefix}_TLS`, '1'],
       [`${prefix}_CA`, join(cluster.folder, 'ca.crt')],
+      [`${prefix}_SERVERNAME`, servername],
     ];
   });
   return { ...process.env, ...Object.fromEntries(variables) };

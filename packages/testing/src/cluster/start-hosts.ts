@@ -14,6 +14,9 @@ import type { MemberAddresses } from './network.ts';
 import { Servers } from './servers.ts';
 import { replicates } from './start-cluster.ts';
 
+/** The name in the certificate. Node.js verifies no certificate against the hosts' names, because they are non-canonical IP addresses. */
+export const servername = 'redis.test';
+
 export interface Host {
   readonly name: string;
   readonly ip: string;
@@ -42,7 +45,7 @@ export async function startHosts(
   const master = hostIn(network, 1);
   const hosts = [master, hostIn(network, 2), hostIn(network, 3)];
   const ips = hosts.map(({ ip }) => ip);
-  const tls = selfSignedCertificate({ hosts: hosts.map(({ name }) => name) });
+  const tls = selfSignedCertificate({ hosts: [servername] });
   const resolved = resolveOptions({ ...options, tls, addressing: 'hosts', startTimeoutMs: 120_000 });
   const servers = new Servers(resolved, reservations);
   try {
