@@ -13,7 +13,7 @@ import * as current from './kinds.ts';
 type Model = Pick<typeof current, 'replay' | 'search'>;
 
 const root = join(import.meta.dirname, '../../../..');
-const lastPreReleaseBuild = '3a963f7140a66a60340b179320100fac00403872';
+const lastPreReleaseBuild = 'f4a65c2ebec0b1dabd82a8444c2eb89d183cab5e';
 const replays = 300;
 /** Bounds the time that a bug in most histories takes. */
 const maxRegressions = 3;
