@@ -53,8 +53,8 @@ jobs:
       matrix:
         server: ['redis:6.2', 'redis:7', 'redis:8', 'valkey/valkey:8', 'valkey/valkey:9']
     steps:
-      # The tests need git and ps, and the checkout with git needs certificates.
-      - run: apt-get -qq update && apt-get -qq -y install --no-install-recommends ca-certificates git procps
+      # Node.js needs libatomic1, the tests need git and ps, and the checkout with git needs certificates.
+      - run: apt-get -qq update && apt-get -qq -y install --no-install-recommends ca-certificates git libatomic1 procps
         env: { DEBIAN_FRONTEND: noninteractive }
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
