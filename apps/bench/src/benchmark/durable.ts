@@ -4,7 +4,7 @@ import { resultOf, type ScenarioResult } from './results.ts';
 
 const setups = {
   'switchmaster-ioredis6': { client: 'ioredis', durable: undefined },
-  'switchmaster-ioredis6-durable': { client: 'ioredis', durable: { replicas: 1, timeoutMs: 500 } },
+  'switchmaster-ioredis6-durable': { client: 'ioredis', durable: { replicas: 1 } },
 } as const;
 
 const kills = 10;

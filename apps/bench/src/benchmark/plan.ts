@@ -39,16 +39,16 @@ export const headlineRows: Readonly<Record<string, string>> = {
   'ioredis6-tuned': 'ioredis, tuned',
   'switchmaster-node-redis6-sentinel': '**node-redis with switchmaster**',
   'node-redis6': 'node-redis',
-  'switchmaster-ioredis6-promotion': "ioredis with `switchOn: 'promotion'` (can lose writes)",
 };
 
-/** Tuning and `switchOn` affect only failovers. */
+/** Tuning affects only failovers. */
 export const serviceRows: Readonly<Record<string, string>> = Object.fromEntries(
-  Object.entries(headlineRows).filter(([name]) => !/-(tuned|promotion)$/.test(name)),
+  Object.entries(headlineRows).filter(([name]) => !name.endsWith('-tuned')),
 );
 
 export const failoverRows: Readonly<Record<string, string>> = {
   ...headlineRows,
+  'switchmaster-ioredis6-promotion': "ioredis with `switchOn: 'promotion'` (can lose writes)",
   'switchmaster-node-redis6': '**`createClient()`, `repeat`**',
   'switchmaster-valkey-glide': '**GLIDE with switchmaster**',
   'switchmaster-proxy': '**switchmaster proxy**',
