@@ -104,16 +104,17 @@ const libraries = {
     };
   },
 
-  'prom-client and @opentelemetry/api'() {
+  'the Prometheus clients and @opentelemetry/api'() {
     const resolver = createResolver(deployment);
-    const registry = new (require('prom-client').Registry)();
-    registerMetrics(resolver, registry);
+    const registries = ['@prometheus-io/client', 'prom-client'].map((name) => new (require(name).Registry)());
+    for (const registry of registries) registerMetrics(resolver, registry);
     const stop = instrument(resolver);
     return {
       use: (_, { address }) =>
-        eventually(async () =>
-          match(await registry.metrics(), new RegExp(`^switchmaster_master{.*${address}`, 'm')),
-        ),
+        eventually(async () => {
+          for (const registry of registries)
+            match(await registry.metrics(), new RegExp(`^switchmaster_master{.*${address}`, 'm'));
+        }),
       close: () => Promise.all([stop(), resolver.close()]),
     };
   },

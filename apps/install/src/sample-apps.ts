@@ -98,7 +98,6 @@ export const missingPeersApp = `
     () => createRedis(deployment),
     () => createStore({ resolver: deployment }),
     () => import('@switchmaster/node-redis'),
-    () => import('@switchmaster/telemetry/prometheus'),
     () => import('@switchmaster/telemetry/opentelemetry'),
     () => import('@switchmaster/nestjs/terminus'),
     () => import('@switchmaster/nestjs/microservices'),

@@ -1,6 +1,6 @@
 import type { Cache } from '@nestjs/cache-manager';
 import type { StoreStats, SwitchmasterStore } from '@switchmaster/cache-manager';
-import { Gauge, type Registry } from 'prom-client';
+import { Gauge, type Registry } from '@prometheus-io/client';
 
 const statNames = ['hits', 'misses', 'stale', 'failures', 'bypassed', 'journal', 'replayed'] as const;
 const states: readonly StoreStats['state'][] = ['closed', 'open', 'recovering'];
@@ -9,7 +9,7 @@ const states: readonly StoreStats['state'][] = ['closed', 'open', 'recovering'];
 export function addCacheMetrics(cache: Cache, registry: Registry): void {
   const store = cache.stores[0]?.store as SwitchmasterStore;
   const registers = [registry];
-  const stats: Gauge = new Gauge({
+  const stats: Gauge<'what'> = new Gauge({
     name: 'switchmaster_cache',
     help: 'Cache store counters since startup. "journal" is the current number of keys in the journal.',
     labelNames: ['what'],
@@ -18,7 +18,7 @@ export function addCacheMetrics(cache: Cache, registry: Registry): void {
       for (const what of statNames) stats.set({ what }, store.stats[what]);
     },
   });
-  const breaker: Gauge = new Gauge({
+  const breaker: Gauge<'state'> = new Gauge({
     name: 'switchmaster_cache_breaker',
     help: '1 for the current state of the circuit breaker, 0 for the other states.',
     labelNames: ['state'],

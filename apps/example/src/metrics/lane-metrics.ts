@@ -1,13 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { Counter, Histogram, Registry } from 'prom-client';
+import { Counter, Histogram, Registry } from '@prometheus-io/client';
 import type { LaneName } from '../page/messages.ts';
 
 /** Prometheus metrics for the lanes. A lane is one client under constant load. */
 @Injectable()
 export class LaneMetrics {
-  readonly #operations: Counter;
-  readonly #lost: Counter;
-  readonly #seconds: Histogram;
+  readonly #operations: Counter<'lane' | 'outcome'>;
+  readonly #lost: Counter<'lane'>;
+  readonly #seconds: Histogram<'lane'>;
 
   constructor(@Inject(Registry) registry: Registry) {
     const registers = [registry];

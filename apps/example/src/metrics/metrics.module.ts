@@ -3,7 +3,7 @@ import { Module } from '@nestjs/common';
 import type { Resolver } from '@switchmaster/core';
 import { getResolverToken } from '@switchmaster/nestjs';
 import { registerMetrics } from '@switchmaster/telemetry/prometheus';
-import { collectDefaultMetrics, Registry } from 'prom-client';
+import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 import { QuotesModule } from '../features/quotes/quotes.module.ts';
 import { addCacheMetrics } from './cache-metrics.ts';
 import { LaneMetrics } from './lane-metrics.ts';
