@@ -85,7 +85,6 @@ export const withEarlyMove: DifferentialHarness = withCreateRedis(
   'promotion',
 );
 
-/** All clients, by the name that `pnpm chaos differential --client` takes. */
 export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
   ...Object.fromEntries(
     Object.entries(libraries).flatMap(([name, library]) => [

@@ -42,7 +42,7 @@ function sideOf(create: (options: object) => unknown): DifferentialSide {
   };
 }
 
-/** By the name that the option `--client` of `pnpm chaos` takes. Version 5 has no `keyPrefix`. */
+/** Version 5 has no `keyPrefix`. */
 export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
   'node-redis6': harnessOf('node-redis6', redis, [...options, 'keyPrefix']),
   'node-redis5': harnessOf('node-redis5', redis5, options),

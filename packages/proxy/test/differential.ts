@@ -44,7 +44,6 @@ function throughProxy(
   };
 }
 
-/** All clients, by the name that `pnpm chaos differential --client` takes. */
 export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
   'proxy-resp': throughProxy('plain RESP through the proxy', [], (address) => ofAddress(address)),
   'proxy-ioredis': throughProxy(

@@ -12,7 +12,6 @@ import { connectGlide } from './harness.ts';
 /** GLIDE's own default timeout of 250 ms is too short for a busy machine. */
 const requestTimeout = 10_000;
 
-/** The client, by the name that `pnpm chaos differential --client` takes. */
 export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
   glide: {
     name: 'valkey-glide',

@@ -1,23 +1,22 @@
-import { type Claim, runLossyFailovers } from '../chaos/lossy-failovers.ts';
+import type { WriterStats } from '@switchmaster/testing';
+import { runLossyFailovers } from '../chaos/lossy-failovers.ts';
 import { runSideBySide } from '../chaos/side-by-side.ts';
 import { median, sumOf } from '../util/numbers.ts';
 import { resultOf, type ScenarioResult } from './results.ts';
 
-/** Totals over planned failovers whose replica is `lagMs` behind. Clients without the documented permissions do not count. */
+/** Totals over planned failovers whose replica is `lagMs` behind. */
 export async function measureLag(lagMs: number, failovers: number): Promise<ScenarioResult> {
-  const rounds: (readonly Claim[])[] = [];
+  const rounds: (readonly WriterStats[])[] = [];
   await runSideBySide({ seed: 1, failovers, clusters: 2 }, (seeds) =>
-    runLossyFailovers(seeds, { fault: ['lag'], lag: lagMs, rate: 100 }, (round) =>
-      rounds.push(round.filter(({ mayReadInfo }) => mayReadInfo)),
-    ),
+    runLossyFailovers(seeds, lagMs, (round) => rounds.push(round)),
   );
-  const claims = rounds.flat();
+  const writers = rounds.flat();
   const figures = {
     failovers: rounds.length,
-    lost: sumOf(claims, ({ lost }) => lost),
+    lost: sumOf(writers, ({ lost }) => lost),
     withLoss: rounds.filter((round) => round.some(({ lost }) => lost > 0)).length,
-    rejected: sumOf(claims, ({ failed }) => failed),
-    pause: median(claims.map(({ longestGapMs }) => longestGapMs)),
+    rejected: sumOf(writers, ({ failed }) => failed),
+    pause: median(writers.map(({ longestGapMs }) => longestGapMs)),
   };
   return {
     scenario: `lag-${lagMs}`,

@@ -44,19 +44,16 @@ export async function runCrashes(
     await sleep(n * (writingMs + 100));
     const old = await cluster.master(name);
     cluster.proxy(old).delayMs = replicationDelayMs;
-    return await crashWhileWriting(cluster, old, setup, () => sleep(writingMs));
+    return await crashWhileWriting(cluster, old, setup);
   });
   return await Promise.all(crashes);
 }
 
-/**
- * Writes with 50 commands in flight. After `before`, kills the master and drops its unsent replication data.
- */
-export async function crashWhileWriting(
+/** Writes with 50 commands in flight. Then kills the master, and drops its unsent replication data. */
+async function crashWhileWriting(
   cluster: Cluster,
   old: ClusterNode,
   setup: WriterSetup,
-  before: () => Promise<unknown>,
 ): Promise<CrashStats> {
   const { name } = old;
   // The client bypasses the proxies, so that only replication is delayed.
@@ -79,7 +76,7 @@ export async function crashWhileWriting(
     });
     writer.start();
     await writer.more(50);
-    await before();
+    await sleep(writingMs);
     if (old.pid !== undefined) process.kill(old.pid, 'SIGKILL');
     cluster.proxy(old).cut();
     const stopped = writer.stop();
