@@ -106,7 +106,7 @@ describe('pausing the sentinels', () => {
     await expectOriginalSettings();
   });
 
-  test('is undone by repair if an earlier version left the settings', async () => {
+  test('is undone by repair if the original values were not saved in parallel-syncs', async () => {
     const [first, second] = cluster.sentinelHandles;
     await first?.command('SENTINEL', 'SET', cluster.name, 'down-after-milliseconds', 1_800_100);
     await second?.command('SENTINEL', 'SET', cluster.name, 'down-after-milliseconds', 20_001);

@@ -97,7 +97,7 @@ function pingPeriodFix({ address, config }: NodeSnapshot): SettingFix[] {
   return original === current ? [] : [{ kind: 'ping-period', at: address, current, original }];
 }
 
-/** Earlier versions did not save the original value. It is then copied from another sentinel. */
+/** The original value is not saved if `parallel-syncs` is 100 or more. It is then copied from another sentinel. */
 function temporaryDownAfterFix(sentinel: SentinelSnapshot, snapshot: Snapshot): SettingFix[] {
   if (!hasSwitchoverSetting(sentinel)) return [];
   const other = monitoringSentinels(snapshot).find((one) => !hasSwitchoverSetting(one));
