@@ -1,5 +1,4 @@
 import { until } from '@switchmaster/testing';
-import { createColors } from 'picocolors';
 import { expect, test } from 'vitest';
 import { productionTable } from '../src/benchmark/production-tables.ts';
 import { resultOf } from '../src/benchmark/results.ts';
@@ -13,6 +12,7 @@ import { buildRelease, current } from '../src/production/release.ts';
 import type { RoundResult } from '../src/production/round.ts';
 import { Traffic } from '../src/production/traffic.ts';
 import { disturbancesOf, regressionsOf, violationsOf } from '../src/production/verdict.ts';
+import { createColors } from '../src/util/terminal.ts';
 
 const counts = { acked: 9, lost: 0, duplicated: 0, rejected: 0, hung: 0, timedOut: 0, missed: 0, closed: 0 };
 const healthy = { ...counts, client: 'a', writePauseMs: 50, readPauseMs: 50, errors: [], traced: [] };

@@ -1,10 +1,10 @@
-import pc from 'picocolors';
 import { describe, expect, test } from 'vitest';
 import { type Outcome, renderOutcomes, renderSummary } from '../src/demo/outcome.ts';
 import { renderView } from '../src/demo/render.ts';
 import type { View } from '../src/demo/view.ts';
+import { createColors } from '../src/util/terminal.ts';
 
-const plain = pc.createColors(false);
+const plain = createColors(false);
 const widths = [79, 119];
 
 const names = ['switchmaster-ioredis', 'ioredis', 'switchmaster-node-redis', 'node-redis'];

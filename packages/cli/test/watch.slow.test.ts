@@ -2,7 +2,6 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
-import { createColors } from 'picocolors';
 import {
   type Cluster,
   eventually,
@@ -12,6 +11,7 @@ import {
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { render } from '../src/commands/watch/render.ts';
+import { createColors } from '../src/terminal/output.ts';
 import { cli, type CliResult, flagsOf, setInfoPeriod } from './switchover-support.ts';
 
 const bin = await bundleProgram('packages/cli/src/bin.ts');

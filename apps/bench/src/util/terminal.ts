@@ -1,8 +1,16 @@
+import { styleText } from 'node:util';
 import Table from 'cli-table3';
-import { createColors } from 'picocolors';
+
+const styles = ['reset', 'bold', 'dim', 'red', 'green', 'yellow', 'magenta'] as const;
 
 /** Color functions. They return the text unchanged if the output has no color support. */
-export type Colors = ReturnType<typeof createColors>;
+export type Colors = Readonly<Record<(typeof styles)[number], (text: string) => string>>;
+
+export function createColors(isEnabled: boolean): Colors {
+  const paint = (style: keyof Colors) => (text: string) =>
+    isEnabled ? styleText(style, text, { validateStream: false }) : text;
+  return Object.fromEntries(styles.map((style) => [style, paint(style)])) as Colors;
+}
 
 /** Detects color support. Respects `NO_COLOR`, `FORCE_COLOR` and `TERM`. */
 export function colorsOf(stream: NodeJS.WriteStream, env: NodeJS.ProcessEnv = process.env): Colors {

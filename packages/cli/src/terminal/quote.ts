@@ -46,7 +46,7 @@ export function escapeGlob(name: string): string {
 const invisible =
   /[\p{Cc}\p{Zl}\p{Zp}\u{AD}\u{61C}\u{180E}\u{200B}\u{200E}\u{200F}\u{202A}-\u{202E}\u{2060}-\u{206F}\u{FEFF}\u{E0000}-\u{E007F}]/gu;
 
-/** Newlines, and the color codes of `picocolors`. */
+/** Newlines, and the color codes of `styleText()`. */
 const escapeCharacter = '\u001B';
 const colorOrNewline = new RegExp(`(\n|${escapeCharacter}\\[(?:[012]|22|3\\d|90)m)`);
 

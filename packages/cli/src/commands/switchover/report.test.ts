@@ -1,6 +1,5 @@
-import { createColors } from 'picocolors';
 import { expect, test } from 'vitest';
-import type { Output } from '../../terminal/output.ts';
+import { createColors, type Output } from '../../terminal/output.ts';
 import { conclusion, exitCodeFor } from './report.ts';
 import type { Verdict } from './state-machine.ts';
 
