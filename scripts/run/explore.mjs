@@ -35,7 +35,7 @@ if (plant !== undefined && !Object.hasOwn(plantedBugs, plant))
 if (values['planted-bugs']) await checkPlantedBugs(plant ? [plant] : Object.keys(plantedBugs));
 else await runNode([...(await bundle(plant)), ...args], env);
 
-/** A bundle starts and runs faster than the sources do with tsx. Returns the arguments for Node.js. */
+/** A bundle starts and runs faster than the sources do. Returns the arguments for Node.js. */
 async function bundle(bugName) {
   const dir = join(folder, bugName ?? 'original');
   await Rolldown.build({

@@ -11,9 +11,7 @@ export async function run(
   env: NodeJS.ProcessEnv = {},
 ): Promise<string> {
   return await new Promise((resolve, reject) => {
-    // Do not leak this repository's tsx settings into the test project.
-    const childEnv = { ...process.env, TSX_TSCONFIG_PATH: undefined, ...env };
-    const options = { cwd, env: childEnv, timeout: 600_000, maxBuffer: 2 ** 26 };
+    const options = { cwd, env: { ...process.env, ...env }, timeout: 600_000, maxBuffer: 2 ** 26 };
     execFile(command, args, options, (error, stdout, stderr) => {
       if (error) reject(new Error(`${command} ${args.join(' ')}\n${stdout}${stderr}`, { cause: error }));
       else resolve(stdout + stderr);

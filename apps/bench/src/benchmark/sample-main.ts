@@ -5,9 +5,6 @@ import type { Client, Deployment } from '../clients/types.ts';
 import { clientSpec } from '../clients/index.ts';
 import type { Measure } from './loads.ts';
 
-// tsx enables source maps, which can take up a third of the heap.
-process.setSourceMapsEnabled(false);
-
 const value = 'x'.repeat(32);
 const warmUpMs = 600;
 const latencyDurationMs = 3000;

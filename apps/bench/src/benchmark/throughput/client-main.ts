@@ -48,6 +48,4 @@ function cpuMs(proxyPid: number | undefined): number {
   return (user + system) / 1000 + (proxyPid === undefined ? 0 : cpuMsOf(proxyPid));
 }
 
-// tsx enables source maps, which can take up a third of the heap.
-process.setSourceMapsEnabled(false);
 serveCalls(() => new ClientHost());
