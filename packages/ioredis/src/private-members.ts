@@ -8,6 +8,7 @@ import type { Client, RedisClass } from './internals.ts';
  * These cannot be checked, and no command depends on them:
  * - `firstError`, which ioredis reads from the connector. Without it, a failed attempt emits no `error`.
  * - A command's `pipelineIndex`. Without it, the rest of an interrupted pipeline keeps ioredis' own error.
+ * - `_runningAutoPipelines`. Without it, the limit of a hold does not apply to auto-pipelining.
  * - `Redis.defaultOptions` and iovalkey's `_initialFamily`, which only serve to compare options.
  */
 export const privateMembers = {

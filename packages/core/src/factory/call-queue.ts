@@ -4,6 +4,7 @@ import { after, afterIo, keepProcessAlive, now, sleep } from '../clock.ts';
 import { Queue } from '../queue.ts';
 import { SwitchmasterError } from '../errors.ts';
 import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
+import { holdLimitError, reserve, type Reservation } from '../hold-limit.ts';
 import { reportRejection } from '../resolver/rejections.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import { createCloseController, linkSignals } from '../waiters.ts';
@@ -29,6 +30,8 @@ interface Call<Client> {
   losses?: { readonly generation: number; readonly count: number };
   /** The caller's async context, captured when the call is first queued. */
   context?: AsyncResource;
+  /** Set if a hold has queued it. Its arguments are unknown, so they do not count. */
+  reservation?: Reservation | undefined;
   /** The delay before this call is retried. Later calls also wait for it, to preserve their order. */
   delay?: Promise<void> | undefined;
 }
@@ -70,6 +73,7 @@ export class CallQueue<Client> {
       const call = { id: this.#nextId++, run, options, resolve, reject, deadline: Infinity, retries: 0 };
       const handle = this.#first ? undefined : this.#clients.ready;
       if (handle?.hasCapacity && !handle.isStalled) return this.#send(call, handle);
+      if (!this.#admit(call)) return this.#reject(call, holdLimitError());
       this.#queued.push(call);
       this.#startWaiting(call);
     });
@@ -82,6 +86,17 @@ export class CallQueue<Client> {
 
   get #first(): Call<Client> | undefined {
     return this.#retries[0] ?? this.#queued.peek();
+  }
+
+  /** Whether a new call may be queued. During a hold, it counts towards the limit. */
+  #admit(call: Call<Client>): boolean {
+    if (this.#resolver.topology.phase !== 'holding') return true;
+    call.reservation = reserve([]);
+    return call.reservation !== undefined;
+  }
+
+  #dequeue(): void {
+    this.#queued.shift()?.reservation?.release();
   }
 
   #startWaiting(call: Call<Client>): void {
@@ -112,7 +127,7 @@ export class CallQueue<Client> {
    */
   #sendQueued(handle: ReadyHandle<Client>): void {
     for (let call = this.#first; call && !call.delay; call = this.#first) {
-      if (!this.#retries.shift()) this.#queued.shift();
+      if (!this.#retries.shift()) this.#dequeue();
       const next = call;
       next.context?.runInAsyncScope(() => this.#send(next, handle));
       if (this.#clients.ready !== handle || !handle.hasCapacity) return;
@@ -139,7 +154,7 @@ export class CallQueue<Client> {
     for (const call of this.#retries) if (call.deadline <= at) call.reject(error);
     this.#retries = this.#retries.filter((call) => call.deadline > at);
     for (let call = this.#queued.peek(); call && call.deadline <= at; call = this.#queued.peek()) {
-      this.#queued.shift();
+      this.#dequeue();
       call.reject(error);
     }
   }

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { fillHoldLimit } from '@switchmaster/test-support/hold-limit';
 import { eventually } from '@switchmaster/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
@@ -12,6 +13,7 @@ import {
   type RunOptions,
 } from '../../src/index.ts';
 import { isPromotionExpected } from '../../src/event-loop/event-loop-lag.ts';
+import { reserve } from '../../src/hold-limit.ts';
 import { addressOnly, at, type Fakes, assertNoLeaks, fastResolver, startFakes } from '../support/index.ts';
 
 assertNoLeaks();
@@ -628,4 +630,27 @@ it('`create` may add defaults to its address', async () => {
     create: (address) => ({ address: Object.assign(address, { connectTimeout: 5000 }), closed: false }),
   });
   expect(await fixture.clients.run(async ({ address }) => address)).toMatchObject({ connectTimeout: 5000 });
+});
+
+describe('the limit of a hold', () => {
+  it.each<[string, (fixture: Fixture) => unknown, unknown]>([
+    ['is sent', promote, 'sent'],
+    ['is rejected', ({ clients }) => clients.close(), 'CLOSED'],
+  ])('refuses calls at once, until the queued one %s', async (_, end, outcome) => {
+    await using fixture = await createFixture();
+    const run = (): Promise<unknown> =>
+      fixture.clients
+        .run(() => Promise.resolve('sent'))
+        .catch((error: unknown) => Reflect.get(error as Error, 'code') as unknown);
+    onTestFinished(fillHoldLimit(reserve));
+    expect(await Promise.all([run(), run()])).toEqual(['sent', 'sent']);
+    await hold(fixture);
+    const queued = run();
+    expect(await run()).toBe('HOLD_LIMIT');
+    await end(fixture);
+    expect(await queued).toBe(outcome);
+    const next = reserve([]);
+    next?.release();
+    expect(next).toBeDefined();
+  });
 });
