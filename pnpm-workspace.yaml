@@ -17,7 +17,6 @@ catalog:
   ioredis: ^6.2.0
   iovalkey: ^0.4.0
   keyv: ^5.6.0
-  picocolors: ^1.1.1
   '@valkey/valkey-glide': ^2.6.2
   redis: ^6.4.0
 

@@ -5,7 +5,7 @@ const asWindows = "data:text/javascript,Object.defineProperty(process, 'platform
 
 test.each([
   'scripts/run/source.mjs apps/bench/src/main.ts demo --help',
-  'scripts/run/source.mjs apps/example/src/main.ts --help',
+  'scripts/run/source.mjs apps/example/start.mjs --help',
   'scripts/run/test.mjs --version',
 ])('on Windows, %s stops with one line that names WSL', (command) => {
   const args = ['--import', asWindows, ...command.split(' ')];
