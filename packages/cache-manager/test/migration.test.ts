@@ -8,7 +8,7 @@ import { redisStore as ioredisYet } from 'cache-manager-ioredis-yet';
 import { redisStore as redisYet } from 'cache-manager-redis-yet';
 import { caching } from 'cache-manager5';
 import { Keyv } from 'keyv';
-import { createKeyv as createKeyv6 } from 'keyv-redis6';
+import KeyvRedis6, { createKeyv as createKeyv6 } from 'keyv-redis6';
 import { Keyv as Keyv6 } from 'keyv6';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import {
@@ -62,6 +62,8 @@ it.each<[string, (url: string) => Store | Promise<Store>, () => Keyv | Promise<K
     () => ours(withColon),
   ],
   ['@keyv/redis 6 without a namespace', (url) => createKeyv6(url), () => ours(noNamespace)],
+  ['Keyv 6 with a namespace', (url) => new Keyv6({ store: new KeyvRedis6(url), ...app }), () => ours(app)],
+  ['Keyv 6 without a namespace', (url) => new Keyv6({ store: new KeyvRedis6(url) }), () => ours(noNamespace)],
   ['createKeyv() with a namespace', (url) => createKeyv(url, app), () => ours(app)],
   ['createKeyv() with a separator', (url) => createKeyv(url, withColon), () => ours(withColon)],
   ['createKeyv() without a namespace', (url) => createKeyv(url), () => ours(noNamespace)],
@@ -73,6 +75,11 @@ it.each<[string, (url: string) => Store | Promise<Store>, () => Keyv | Promise<K
   ],
   ['KeyvRedis in Nest', (url) => inNest(new KeyvRedis(url)), () => inNest(ours(noNamespace))],
   ['KeyvRedis in Nest with a namespace', (url) => inNest(new KeyvRedis(url), app), () => inNest(bare(), app)],
+  [
+    'KeyvRedis in Nest with a namespace, from a Keyv',
+    (url) => inNest(new KeyvRedis(url), app),
+    () => inNest(new Keyv({ store: bare(), ...app })),
+  ],
   ['redis-yet', () => yet('redis'), () => ours({ layout: 'json' })],
   ['redis-yet with a prefix', () => yet('redis', 'p'), () => json('p:')],
   ['ioredis-yet', () => yet('ioredis'), () => ours({ layout: 'json' })],

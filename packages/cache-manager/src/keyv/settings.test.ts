@@ -1,7 +1,8 @@
 import { createRequire } from 'node:module';
+import { createCache } from 'cache-manager';
 import { Keyv } from 'keyv';
 import { Keyv as Keyv6 } from 'keyv6';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { createScriptedStore } from '../../test/scripted-store.ts';
 import type { LayoutName } from '../layout/layout.ts';
 import type { SwitchmasterStore } from './store.ts';
@@ -27,6 +28,8 @@ test.each<[string, ttl: string | undefined, Wrap]>([
   ['a Keyv 5 that gets the store later', '60000', (store) => Object.assign(new Keyv(), { store })],
   ['a Keyv 5 with a ttl', '5000', (store) => new Keyv({ store, ttl: 5000 })],
   ['a Keyv 5 with the ttl 0', undefined, (store) => new Keyv({ store, ttl: 0 })],
+  ['a second copy of Keyv 5', '60000', (store) => new OtherKeyv5({ store })],
+  ['Keyv 6', '60000', (store) => new Keyv6({ store })],
   ['a Keyv 6 with a ttl', '5000', (store) => new Keyv6({ store, ttl: 5000 })],
 ])('with ttlMs and %s, entries get the TTL %s', async (_, ttl, wrap) => {
   const [store, client] = await createScriptedStore({ ttlMs: 60_000, layout: 'keyv' });
@@ -38,16 +41,43 @@ test.each<[string, ttl: string | undefined, Wrap]>([
   expect(warnings).toEqual([]);
 });
 
-test.each<[string, Wrap]>([
-  ['a second copy of Keyv 5', (store) => new OtherKeyv5({ store })],
-  ['Keyv 6', (store) => new Keyv6({ store })],
-])('with ttlMs and %s, a write without a TTL fails', async (_, wrap) => {
-  const [store, client] = await createScriptedStore({ ttlMs: 60_000, layout: 'keyv' });
-  const cache = wrap(store);
-  expect(await cache.set('a', 'old', 5000)).toBe(true);
-  expect([await cache.set('a', 'new'), await cache.set('b', 'new')]).toEqual([false, false]);
-  expect([...client.data.keys()]).toEqual(['cache::key']);
-  expect(warnings).toEqual([expect.stringMatching(/`ttlMs` cannot be applied.*set `ttl` on the Keyv/)]);
+describe.each([
+  ['a second copy of Keyv 5', OtherKeyv5],
+  ['Keyv 6', Keyv6 as unknown as typeof Keyv],
+])('with ttlMs and %s', (_, Class) => {
+  test('cache-manager sees the expiry of entries that were written without a TTL', async () => {
+    const [store] = await createScriptedStore({ ttlMs: 60_000, layout: 'keyv' });
+    const keyv = new Class({ store });
+    await keyv.set('a', { expires: 1 });
+    await keyv.setMany([{ key: 'b', value: 2 }]);
+    const expires = Date.now() + 60_000;
+    expect([await keyv.getRaw('a'), await keyv.getRaw('b')]).toEqual([
+      { value: { expires: 1 }, expires },
+      { value: 2, expires },
+    ]);
+    expect(await createCache({ stores: [keyv] }).ttl('a')).toBe(expires);
+  });
+
+  test("a record of Cacheable's tags does not expire, because another copy of its entry may not", async () => {
+    const [store, client] = await createScriptedStore({ ttlMs: 60_000, layout: 'keyv' });
+    using send = vi.spyOn(client, 'sendCommand');
+    await new Class({ store }).set('--cacheable--tags--:default:key:page', { tags: { product: 1 } });
+    const writes = send.mock.calls.filter(([[name]]) => name === 'SET');
+    expect(writes.map(([command]) => command.slice(2))).toEqual([['{"value":{"tags":{"product":1}}}']]);
+  });
+});
+
+test('with ttlMs and Keyv 6, an entry expires although its key contains the prefix of tags', async () => {
+  const [store] = await createScriptedStore({ ttlMs: 60_000, layout: 'keyv' });
+  const [keyv, key] = [new Keyv6({ store }), '/search?q=--cacheable--tags--:'];
+  await keyv.set(key, 'a page');
+  expect(await keyv.getRaw(key)).toHaveProperty('expires', Date.now() + 60_000);
+});
+
+test('with ttlMs and no Keyv, a value is stored unchanged', async () => {
+  const [store] = await createScriptedStore({ ttlMs: 60_000 });
+  await store.set('a', '{"value":1}');
+  expect(await store.get('a')).toBe('{"value":1}');
 });
 
 test('with throwOnErrors, a TTL that is no number rejects, and keeps the previous value', async () => {
