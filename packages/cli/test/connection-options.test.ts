@@ -392,6 +392,9 @@ it.each<[string[], Record<string, string>, RegExp]>([
   [[], { REDIS_URL: 'sentinel://app:a@s1/m', REDIS_PASSWORD: 'b' }, /^REDIS_PASSWORD .* --node-username/],
   [['-n', 'm'], { REDIS_SENTINELS: 's1', REDIS_SSL: 'true' }, /^REDIS_SSL cannot be applied/],
   [['-n', 'm'], { REDIS_SENTINELS: 's1', REDIS_URL: 'rediss://r1' }, /^REDIS_URL cannot be applied/],
+  [['-n', 'm', '-s', 's1'], { SWITCHMASTER_TLS: '1' }, /^SWITCHMASTER_TLS .* SWITCHMASTER_NODE_TLS=1/],
+  [['-n', 'm', '-s', 's1,password=a,ssl=True'], {}, /Write a connection string as a URL/],
+  [['-n', 'm', '-s', 's1', '--node-servername', '::1'], {}, /--node-servername.* a host name/],
   [['-n', 'm', '-s', 'redis://s1?ssl=true'], {}, /unknown URL parameter 'ssl'/],
 ])('%j with %j is refused, because it would not be applied', async (args, env, message) => {
   await expect(read(args, env)).rejects.toThrow(message);

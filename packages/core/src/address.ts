@@ -17,7 +17,7 @@ export function isPort(port: number): boolean {
 
 /** Whether a string is a plausible host name or IP address. */
 export function isHost(text: string): boolean {
-  return isIPv6Address(text) || (text.length <= 255 && /^[^\s\p{Cc}:/@?#[\]\\]+$/u.test(text));
+  return isIPv6Address(text) || (text.length <= 255 && /^[^\s\p{Cc}:/@?#=[\]\\]+$/u.test(text));
 }
 
 /** The first call of `isIPv6()` takes 5 ms, so it is skipped for strings without a colon. */
@@ -40,6 +40,10 @@ export function formatAddress({ host, port }: NodeAddress): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
+/** Describes an address with `=`, such as a part of `host:6380,password=…,ssl=True`, without showing it. */
+export const connectionString =
+  'a string with `=` (not shown, as it may contain a password). Write a connection string as a URL, such as rediss://:PASSWORD@host:6380, or rediss+sentinel://:PASSWORD@s1:26379/mymaster with Sentinel. Without TLS, write redis for rediss';
+
 /**
  * Parses `host`, `host:port`, `[::1]`, `[::1]:port` or a bare IPv6 address. Throws a `TypeError` for anything else.
  *
@@ -47,6 +51,7 @@ export function formatAddress({ host, port }: NodeAddress): string {
  * parseAddress('s1', 26379); // { host: 's1', port: 26379 }
  */
 export function parseAddress(text: string, defaultPort: number): NodeAddress {
+  if (text.includes('=')) throw new TypeError(`expected an address, got ${connectionString}`);
   const { host, port } = split(text);
   if (host === undefined)
     throw new TypeError(`expected host, host:port or [IPv6]:port, got ${quoteRedacted(text)}`);

@@ -4,6 +4,7 @@ import { createServers } from '@switchmaster/core/internal/cli';
 import type { Command } from 'commander';
 import {
   checkEnvironment,
+  misspelledVariables,
   ownVariables,
   type Environment,
   settingsFromRedisVariables,
@@ -168,7 +169,8 @@ async function readSettings(command: Command, context: Context): Promise<Resolve
     assertUsernameKept(settings, origins);
     // Variables that name no address in use may be meant for another program.
     const usesOwnVariables = hasAddress(environment) && !hasAddress(flags);
-    const env = hasAddress(redis.settings) ? context.env : ownVariables(usesOwnVariables ? context.env : {});
+    const own = usesOwnVariables ? ownVariables(context.env) : misspelledVariables(context.env);
+    const env = hasAddress(redis.settings) ? context.env : own;
     return { settings, origins, env };
   });
   const ofAllMasters = Origins.merge(resolved.map(({ origins }) => origins));

@@ -1,5 +1,10 @@
 import { parseLocation } from '@switchmaster/core/internal';
-import { checkVariables, envVarNamesFor, settingsFromEnv } from '@switchmaster/core/internal/cli';
+import {
+  checkVariables,
+  envVarNamesFor,
+  foreignVariablesIn,
+  settingsFromEnv,
+} from '@switchmaster/core/internal/cli';
 import { asUsage } from '../terminal/errors.ts';
 import type { SettingPath } from './origin.ts';
 import type { Settings } from './settings.ts';
@@ -34,6 +39,11 @@ export function checkEnvironment(env: Environment, settings: Settings, address: 
 
 export function ownVariables(env: Environment): Environment {
   return only(env, /^SWITCHMASTER_/);
+}
+
+/** Such as `SWITCHMASTER_TLS`. They are meant for no other program, wherever the address comes from. */
+export function misspelledVariables(env: Environment): Environment {
+  return Object.fromEntries(foreignVariablesIn(ownVariables(env)).map(({ name, text }) => [name, text]));
 }
 
 /** The name of the environment variable that holds a setting. If none is set, returns the name to recommend. */

@@ -12,3 +12,17 @@ test.each([undefined, null, {}])('the options %j lack `create`', (options) => {
     '`create`: expected a function, got undefined',
   );
 });
+
+test.each([
+  ['durable', 'createFailoverStream()'],
+  ['readReplicas', 'createFailoverStream()'],
+  ['role', 'createFailoverStream()'],
+  ['tls', '`node.tls`'],
+  ['database', 'select the database in `create`'],
+  ['maxPendng', 'did you mean `maxPending`?'],
+])('the option `%s` is refused', (name, advice) => {
+  const create = (): unknown =>
+    createClientFactory({ follow() {} } as never, { create() {}, close() {}, [name]: true });
+  expect(create).toThrow(`unknown option \`${name}\` in createClientFactory()`);
+  expect(create).toThrow(advice);
+});

@@ -2,7 +2,7 @@ import { keepProcessAlive, maxTimeoutMs } from '../clock.ts';
 import { internalsOf } from '../resolver/internals.ts';
 import { SwitchmasterError, toSentence } from '../errors.ts';
 import type { Resolver } from '../resolver/resolver.ts';
-import { checkResolver, invalid, kindOf } from '../validate.ts';
+import { checkResolver, invalid, kindOf, knownKeys } from '../validate.ts';
 import { throwIfAborted, untilAborted } from '../waiters.ts';
 import { CallQueue } from './call-queue.ts';
 import { ClientManager } from './client-manager.ts';
@@ -89,9 +89,22 @@ export function createClientFactory<Client>(
   };
 }
 
+const optionNames = ['create', 'close', 'classifyError', 'maxPending', 'masterTimeoutMs'];
+const useStream = 'use an adapter or createFailoverStream(), because the factory does not see commands';
+const selectInCreate = 'select the database in `create`';
+const hints: ReadonlyMap<string, string> = new Map([
+  ['durable', useStream],
+  ['readReplicas', useStream],
+  ['role', useStream],
+  ['tls', 'set `node.tls` of the resolver, and apply it in `create`'],
+  ['database', selectInCreate],
+  ['db', selectInCreate],
+]);
+
 function settingsOf<Client>(options: ClientFactoryOptions<Client>): FactorySettings<Client> {
   const create = (options as { readonly create?: unknown } | undefined)?.create;
   if (typeof create !== 'function') throw invalid('create', 'a function', kindOf(create));
+  knownKeys(options, 'createClientFactory()', optionNames, (key) => hints.get(key));
   const masterTimeoutMs = Math.min(options.masterTimeoutMs ?? defaultMasterTimeoutMs, maxTimeoutMs);
   return {
     create: options.create,

@@ -6,7 +6,7 @@ import type { MasterOptions } from '../resolver/types.ts';
 export interface ClientFactoryOptions<Client> {
   /**
    * Creates a client for the master at `address`, to which `mapAddress` has been applied. `connectionOptions()` returns
-   * the resolver's current credentials and TLS options for nodes.
+   * the resolver's current credentials and TLS options for nodes. The client must select `resolver.database`, if it is set.
    */
   readonly create: (
     address: NodeAddress,

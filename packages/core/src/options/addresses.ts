@@ -1,4 +1,5 @@
 import {
+  connectionString,
   defaultPorts,
   formatAddress,
   isHost,
@@ -66,6 +67,7 @@ function describeInvalidHost(host: unknown): string {
   if (!host) return show(host);
   if (typeof host !== 'string') return kindOf(host);
   if (isUrl(host)) return 'a URL. Pass it as `url`';
+  if (host.includes('=')) return connectionString;
   if (host.includes('@')) return 'a string with `@`. Set credentials in `sentinel` or `node`';
   if (/[\s,]/.test(host)) return 'a string with whitespace or a comma. Pass each address separately';
   if (/^([^:]+|\[.*\]):\d+$/.test(host)) return 'a string that ends with a port. Set the port in `port`';

@@ -1,7 +1,7 @@
-import type { LookupFunction } from 'node:net';
+import { isIP, type LookupFunction } from 'node:net';
 import { createSecureContext, type ConnectionOptions } from 'node:tls';
 import type { ServerKind } from '../address.ts';
-import { invalid, kindOf, knownKeys } from '../validate.ts';
+import { invalid, kindOf, knownKeys, show } from '../validate.ts';
 import { boundCredentials } from '../auth/client-credentials.ts';
 import {
   DynamicCredentials,
@@ -121,6 +121,7 @@ function parseProvider(
 export function parseTls(tls: ServerOptions['tls'], option: string): ConnectionOptions | undefined {
   if (tls === undefined || typeof tls === 'boolean') return tls ? {} : undefined;
   if (typeof tls !== 'object') throw invalid(option, 'true, false or options of tls.connect()', kindOf(tls));
+  checkServername(tls.servername, `${option}.servername`);
   try {
     createSecureContext(tls);
     return tls;
@@ -129,4 +130,11 @@ export function parseTls(tls: ServerOptions['tls'], option: string): ConnectionO
     const reason = (error as Error).message.replace(/\.? Received\b[^]*/, '');
     throw invalid(option, 'options that tls.connect() can use', `'${reason}'`);
   }
+}
+
+/** `tls.connect()` would throw at each connection. */
+export function checkServername(servername: string | undefined, option: string): void {
+  if (!servername || !isIP(servername)) return;
+  const fix = 'Remove it: without it, a certificate is verified against the address of its server';
+  throw invalid(option, 'a host name', `the IP address ${show(servername)}. ${fix}`);
 }

@@ -4,6 +4,7 @@ import { addressKey, defaultPorts } from '../address.ts';
 import { SwitchmasterError } from '../errors.ts';
 import { invalid, show } from '../validate.ts';
 import { parseAddressString, type AddressMap } from './addresses.ts';
+import { checkServername } from './server.ts';
 import { splitAddresses } from './url.ts';
 
 /** Connection settings for sentinels or nodes. `ca`, `cert` and `key` are paths of PEM files. */
@@ -74,7 +75,9 @@ export function tls(
     const text = server[key];
     if (text !== undefined) options[key] = key === 'servername' ? text : file(text, nameOf(key));
   }
-  return (server.tls ?? Object.keys(options).length > 0) && options;
+  if (!(server.tls ?? Object.keys(options).length > 0)) return false;
+  checkServername(options.servername, nameOf('servername'));
+  return options;
 }
 
 /** Reads a UTF-8 file, without its byte order mark. */

@@ -1,4 +1,11 @@
-import { defaultPorts, formatAddress, parseAddress, type NodeAddress, type ServerKind } from '../address.ts';
+import {
+  connectionString,
+  defaultPorts,
+  formatAddress,
+  parseAddress,
+  type NodeAddress,
+  type ServerKind,
+} from '../address.ts';
 import { normalizeCredentials, type Credentials, type StaticCredentials } from '../auth/credentials.ts';
 import { invalid, show } from '../validate.ts';
 import { splitUrls, urlParts } from './url-parts.ts';
@@ -169,7 +176,11 @@ function parseHost(text: string, option: string, kind: ServerKind): NodeAddress 
   try {
     return parseAddress(text, defaultPorts[kind]);
   } catch {
-    throw invalid(option, 'host, host:port or [IPv6]:port in the URL', hidden);
+    throw invalid(
+      option,
+      'host, host:port or [IPv6]:port in the URL',
+      text.includes('=') ? connectionString : hidden,
+    );
   }
 }
 

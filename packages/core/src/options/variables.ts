@@ -1,6 +1,6 @@
 import type { ServerKind } from '../address.ts';
 import { invalid, kindOf } from '../validate.ts';
-import type { ServerSettings } from './settings.ts';
+import { serverTexts, type ServerSettings } from './settings.ts';
 
 /** Numbers and booleans are accepted because validated configuration, such as Nest's `ConfigService`, has them. */
 export type Environment = Readonly<Record<string, string | number | boolean | null | undefined>>;
@@ -86,9 +86,18 @@ export function sourceIn(env: Environment): string {
   return variableIn(env, 'sentinels') ?? urlVariableIn(env) ?? 'REDIS_HOST';
 }
 
-/** Whether a `REDIS_*` variable is one that is read. */
+/** Whether a variable is one that is read. */
 export function isOwnVariable(name: string): boolean {
-  return Object.values(commonVariables).some((names) => names.includes(name));
+  const serverKeys = [...serverTexts, 'tls' as const].flatMap(
+    (key) => [`node.${key}`, `sentinel.${key}`] as const,
+  );
+  const keys = [
+    ...(Object.keys(commonVariables) as EnvironmentKey[]),
+    ...serverKeys,
+    'mapAddress',
+    'timeoutMs',
+  ] as const;
+  return keys.some((key) => envVarNamesFor(key).includes(name));
 }
 
 /** Whether the nodes of a `rediss+sentinel:` URL use plain text. `REDIS_TLS=0` is often a default, so it is not enough. */

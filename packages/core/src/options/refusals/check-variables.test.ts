@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { warningsOf } from '@switchmaster/test-support/warnings';
 import { describe, expect, it } from 'vitest';
-import { parseResolverOptions, type ParsedResolverOptions } from '../deployment.ts';
+import { parseResolverOptions, parseSetOptions, type ParsedResolverOptions } from '../deployment.ts';
 import { optionsFromEnv } from '../environment.ts';
 
 /** Reads `HOST=r1 DB=2` as `REDIS_HOST` and `REDIS_DB`. Other names are written in full. */
@@ -65,6 +65,12 @@ it.each([
   ['SENTINEL_URL=redis+sentinel://s1/m/2 SENTINELS=s1', 'REDIS_DB'],
   ['SENTINEL_TLS_CA_FILE=ca.pem SENTINELS=s1', 'Set REDIS_SENTINEL_TLS=1'],
   ['SENTINEL_USER=app SENTINELS=s1', 'Set REDIS_SENTINEL_USERNAME'],
+  ['SWITCHMASTER_TLS=1 SENTINELS=s1', 'Set SWITCHMASTER_NODE_TLS=1 .* SWITCHMASTER_SENTINEL_TLS=1'],
+  ['SWITCHMASTER_NODE_SSL=true HOST=r1', 'Set SWITCHMASTER_NODE_TLS=1'],
+  ['SWITCHMASTER_SENTINEL_SSL=1 SENTINELS=s1', 'Set SWITCHMASTER_SENTINEL_TLS=1'],
+  ['SWITCHMASTER_NODE_CA_FILE=ca.pem HOST=r1', 'Set SWITCHMASTER_NODE_CA'],
+  ['SWITCHMASTER_USERNAME=app HOST=r1', 'Set SWITCHMASTER_NODE_USERNAME'],
+  ['SWITCHMASTER_DB=3 HOST=r1', 'Set REDIS_DB'],
 ])('the first variable of %s is refused', (line, advice) => {
   const env = envOf(line);
   const read = (): unknown => optionsFromEnv(env);
@@ -107,6 +113,8 @@ describe('the words of a name', () => {
     ['another purpose', 'a/b', 'REDIS_PASSWORD_PATH REDIS_SECURE_KEY REDIS_KEY_FILE REDIS_SSL_CERT_REQS'],
     ['Kubernetes', 'tcp://10.0.0.1:6379', 'REDIS_TLS_PORT REDIS_DB_PORT REDIS_DB_PORT_6379_TCP'],
     ['Kubernetes', '6380', 'REDIS_SERVICE_PORT_TLS REDIS_TLS_SERVICE_PORT REDIS_DB_SERVICE_PORT'],
+    ['Kubernetes', '6380', 'SWITCHMASTER_PORT SWITCHMASTER_SERVICE_PORT_TLS'],
+    ['nothing', '0', 'SWITCHMASTER_TLS SWITCHMASTER_DB SWITCHMASTER_REGISTER'],
     ['Bitnami', 'yes', 'REDIS_TLS_AUTH_CLIENTS REDIS_AOF_ENABLED REDIS_TLS_KEY_FILE_PASS REDIS_TLS_CA_DIR'],
     ['Bitnami', '6379', 'REDIS_TLS_PORT_NUMBER REDIS_PORT_NUMBER REDIS_MASTER_PASSWORD_FILE'],
     ['nothing', 'false', 'ENABLE_REDIS_TLS REDISTLS REDIS_CACERT REDIS_DATABASE_INDEX REDIS_URI'],
@@ -133,11 +141,32 @@ describe('TLS from a variable', () => {
   });
 
   it.each([
+    ['structuredClone()', structuredClone],
+    ['JSON', (options: object): unknown => JSON.parse(JSON.stringify(options))],
+  ])('survives a copy with %s', (_, copy) => {
+    const options = optionsFromEnv(envOf('MASTER_NAME=m SENTINELS=s1 TLS=1'));
+    const { name, node: _node, ...forSet } = copy(options) as typeof options;
+    const sentinel = { password: 'b' };
+    expect(parseResolverOptions({ ...forSet, name, sentinel, node: { password: 'a' } })).toMatchObject({
+      node: { tls: {} },
+      source: { server: { tls: {} } },
+    });
+    expect(parseSetOptions({ ...forSet, sentinels: 's1', sentinel }).server.tls).toEqual({});
+  });
+
+  it.each([
     [false, undefined],
     [{ servername: 'own' }, { servername: 'own' }],
   ])('is replaced by `tls: %j`', (tls, expected) => {
     expect(parse('TLS=1', { node: { tls } }).node.tls).toEqual(expected);
   });
+});
+
+it('a URL for TLS on another port is selected as the error advises', () => {
+  const env = envOf('URL=redis://:a@r1:6379 TLS_URL=rediss://:a@r1:6380');
+  expect(() => optionsFromEnv(env)).toThrow('set SWITCHMASTER_URL=$REDIS_TLS_URL.');
+  const options = optionsFromEnv({ ...env, SWITCHMASTER_URL: env['REDIS_TLS_URL'] });
+  expect(options.sentinels).toBe('rediss://:a@r1:6380');
 });
 
 it('one error names all refused variables', () => {
