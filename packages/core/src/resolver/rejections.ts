@@ -3,18 +3,17 @@ import { shared } from '../cross-copy.ts';
 import { isSwitchmasterError } from '../errors.ts';
 import type { Resolver } from './types.ts';
 
-/** The errors of commands that `@switchmaster/telemetry` counts. */
+/** The errors of commands that `@switchmaster/telemetry` counts and the NestJS module logs. */
 export const rejectionCodes = ['IN_DOUBT', 'NOREPLICAS', 'HOLD_LIMIT'] as const;
 
 export type RejectionCode = (typeof rejectionCodes)[number];
 
-const listeners = shared(
-  'rejection-listeners',
-  () => new WeakMap<Resolver, Set<(code: RejectionCode) => void>>(),
-);
+type Listener = (code: RejectionCode, error: unknown) => void;
+
+const listeners = shared('rejection-listeners', () => new WeakMap<Resolver, Set<Listener>>());
 
 /** Listens for the rejected commands of a resolver's clients. Returns a function that removes the listener. */
-export function onRejection(resolver: Resolver, listener: (code: RejectionCode) => void): () => void {
+export function onRejection(resolver: Resolver, listener: Listener): () => void {
   const all = listeners.get(resolver) ?? new Set();
   listeners.set(resolver, all.add(listener));
   return () => void all.delete(listener);
@@ -23,7 +22,7 @@ export function onRejection(resolver: Resolver, listener: (code: RejectionCode) 
 /** A client calls this with the error of a command. Returns whether it is one that is counted. */
 export function reportRejection(resolver: Resolver | undefined, error: unknown): boolean {
   const code = rejectionCodeOf(error);
-  if (code && resolver) for (const listener of listeners.get(resolver) ?? []) listener(code);
+  if (code && resolver) for (const listener of listeners.get(resolver) ?? []) listener(code, error);
   return code !== undefined;
 }
 

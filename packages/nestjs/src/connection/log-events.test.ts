@@ -21,6 +21,27 @@ test('a loss is logged as it was measured', () => {
   ]);
 });
 
+test.each([
+  [{ downAt: 0, heldAt: 5000, movedAt: 6000 }, ' The old master has been down for 6000 ms.'],
+  [{ downAt: 0, movedAt: 6000 }, ' The old master has been down for 6000 ms.'],
+  [{ heldAt: 0, downAt: 500, movedAt: 1000 }, ' Commands were held for 1000 ms.'],
+  [{ heldAt: 0, movedAt: 1000 }, ' Commands were held for 1000 ms.'],
+  [{ movedAt: 1000 }, ''],
+])('a failover with the phases %j is logged with its whole duration', (phases, duration) => {
+  expect(linesFor(['switch', { from, to, reason: 'promotion', phases }])).toEqual([
+    `mymaster: the master changed from 10.0.0.1:6379 to 10.0.0.2:6379: a replica was promoted.${duration}`,
+  ]);
+});
+
+test('a switchover that has lost nothing is logged without a loss', () => {
+  expect(
+    linesFor(
+      ['stale-master', { address: from, master: to, forMs: 3 }],
+      ['loss', { from, to, bytes: 0, final: true }],
+    ),
+  ).toEqual(['mymaster: 10.0.0.1:6379 still reports the master role, but the master is 10.0.0.2:6379']);
+});
+
 test('one unreachable sentinel is logged without the code for all of them', () => {
   const error = { code: 'SENTINELS_UNREACHABLE', message: 'Sentinel s1:26379 closed the connection.' };
   expect(linesFor(['sentinel', { address: from, state: 'lost', error }])).toEqual([

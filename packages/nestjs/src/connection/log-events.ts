@@ -1,5 +1,6 @@
 import {
   formatAddress,
+  type FailoverPhases,
   type HoldReason,
   type LossEvent,
   type MoveReason,
@@ -8,7 +9,9 @@ import {
   type Resolver,
   type SwitchEvent,
 } from '@switchmaster/core';
+import { onRejection } from '@switchmaster/core/internal';
 import type { RateLimitedLogger } from './rate-limited-logger.ts';
+import { messageOf } from './startup.ts';
 
 const holdCauses: Readonly<Record<HoldReason, string>> = {
   failover: 'the sentinels are replacing it, or may be about to',
@@ -33,7 +36,7 @@ const releaseCauses: Readonly<Record<ReleaseReason, string>> = {
   majority: 'a majority of the sentinels is reachable again',
 };
 
-/** Logs a resolver's events. Returns a function that stops the logging. */
+/** Logs a resolver's events and its clients' rejected commands. Returns a function that stops the logging. */
 export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => void {
   // A listener that logs nothing would suppress the process warning about denied events.
   if (!log.isEnabled) return () => {};
@@ -53,7 +56,8 @@ export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => voi
         log.limited('warn', `sentinel ${formatAddress(address)}`, `${resolver.name}: ${error.message}`);
     }),
     resolver.on('stale-master', ({ name, address, master }) => {
-      const text = `${name}: ${formatAddress(address)} still reports the master role, but the master is ${formatAddress(master)}. Writes that other clients send to it will be lost.`;
+      // That proves no loss, because a switchover pauses the old master's writes. The `loss` event measures it.
+      const text = `${name}: ${formatAddress(address)} still reports the master role, but the master is ${formatAddress(master)}`;
       log.limited('warn', `stale-master ${formatAddress(address)}`, text);
     }),
     resolver.on('loss', (event) => {
@@ -61,6 +65,10 @@ export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => voi
     }),
     resolver.on('restricted', ({ name, message }) => log.write('warn', `${name}: ${message}`)),
     resolver.on('error', (error) => log.limited('error', error.code, `${error.code}: ${error.message}`)),
+    onRejection(resolver, (code, error) => {
+      const text = `${resolver.name}: a command was rejected with ${code}: ${messageOf(error)}`;
+      log.limited('warn', `rejected ${code}`, text);
+    }),
   ];
   return () => unsubscribe.forEach((off) => off());
 }
@@ -89,12 +97,17 @@ function logMinority(resolver: Resolver, log: RateLimitedLogger): (() => void)[]
 function formatSwitch({ name, from, to, reason, phases }: SwitchEvent): string {
   if (!from) return `${name}: the master is ${formatAddress(to)}`;
   const cause = reason === 'discovery' ? 'a new master was discovered' : switchCauses[reason];
-  const { heldAt, movedAt } = phases;
-  const held =
-    heldAt !== undefined && movedAt !== undefined
-      ? ` Commands were held for ${Math.round(movedAt - heldAt)} ms.`
-      : '';
-  return `${name}: the master changed from ${formatAddress(from)} to ${formatAddress(to)}: ${cause}.${held}`;
+  return `${name}: the master changed from ${formatAddress(from)} to ${formatAddress(to)}: ${cause}.${formatDowntime(phases)}`;
+}
+
+/** Counts from the earlier phase. After a crash, commands wait for seconds before the hold begins. */
+function formatDowntime({ downAt = Infinity, heldAt = Infinity, movedAt }: FailoverPhases): string {
+  const since = Math.min(downAt, heldAt);
+  if (movedAt === undefined || since === Infinity) return '';
+  const ms = Math.round(movedAt - since);
+  return since === downAt
+    ? ` The old master has been down for ${ms} ms.`
+    : ` Commands were held for ${ms} ms.`;
 }
 
 function formatLoss({ name, from, to, bytes }: LossEvent): string {
@@ -105,5 +118,5 @@ function formatLoss({ name, from, to, bytes }: LossEvent): string {
 }
 
 function formatRelease({ name, reason, master, heldMs }: ReleaseEvent): string {
-  return `${name}: resuming commands on ${formatAddress(master)} after ${Math.round(heldMs)} ms because ${releaseCauses[reason]}`;
+  return `${name}: resuming commands on ${formatAddress(master)} after a hold of ${Math.round(heldMs)} ms because ${releaseCauses[reason]}`;
 }
