@@ -129,18 +129,30 @@ test('a connection without a client reports the state of its resolver', async ()
   await eventually(async () => expect(await check(started)).toBe('down'));
 });
 
-test('Terminus 11 gets the status from degradedAs', async () => {
+test.each([
+  [11, undefined, 'up'],
+  [11, 'up', 'up'],
+  [11, 'down', 'down'],
+  [12, undefined, 'degraded'],
+  [12, 'up', 'up'],
+  [12, 'down', 'down'],
+] as const)('on Terminus %i with degradedAs %s, a failover is %s', async (version, degradedAs, status) => {
   const resolver = new FakeResolver();
+  await using started = await start([
+    SwitchmasterTestingModule.forRoot({ resolver }),
+    SwitchmasterHealthModule,
+  ]);
+  // Terminus 11 has no `degraded()`.
+  const terminus11 = { check: () => ({}) } as unknown as HealthIndicatorService;
+  const redis =
+    version === 12
+      ? indicator(started)
+      : new SwitchmasterHealthIndicator(terminus11, started.app.get(ModuleRef));
+  expect(await redis.pingCheck('redis', { degradedAs })).toMatchObject({ redis: { status: 'up' } });
   resolver.setTopology({ phase: 'provisional' });
-  await using started = await start([SwitchmasterTestingModule.forRoot({ resolver })]);
-  const session = (key: string): object => ({
-    up: (data: object) => ({ [key]: { ...data, status: 'up' } }),
-    down: (data: object) => ({ [key]: { ...data, status: 'down' } }),
-  });
-  const terminus11 = { check: session } as unknown as HealthIndicatorService;
-  const redis = new SwitchmasterHealthIndicator(terminus11, started.app.get(ModuleRef));
-  expect(await redis.pingCheck('redis')).toMatchObject({ redis: { status: 'up', degraded: true } });
-  expect(await redis.pingCheck('redis', { degradedAs: 'down' })).toMatchObject({ redis: { status: 'down' } });
+  const { redis: result } = await redis.pingCheck('redis', { degradedAs });
+  expect(result).toMatchObject({ status, message: 'a failover is in progress' });
+  expect(result['degraded']).toBe(status === 'degraded' ? undefined : true);
 });
 
 test('an unknown client or connection is down, with a hint', async () => {
