@@ -5,7 +5,7 @@
 import { rm } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import { install, pack, run } from './install.mjs';
-import { lazyModules, scenariosOf } from './scenarios.mjs';
+import { lazyModules, scenariosOf, shutdownInOutage } from './scenarios.mjs';
 
 const { values, positionals } = parseArgs({
   options: { quick: { type: 'boolean' } },
@@ -44,6 +44,7 @@ try {
         await check(`${application}, ${library}: ${name}`, scenario);
     }
     await check(`${application}: lazy modules and scopes`, () => lazyModules(folder));
+    await check(`${application}: shutdown hooks without Redis`, () => shutdownInOutage(folder));
     if (application !== 'nest-12') {
       await check(`${application}: Jest`, async () => {
         const output = await run('node', ['node_modules/jest/bin/jest.js', '--rootDir=dist', '--ci'], folder);

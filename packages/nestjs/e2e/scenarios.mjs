@@ -229,6 +229,12 @@ export async function lazyModules(folder) {
   }
 }
 
+export async function shutdownInOutage(folder) {
+  await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+  await cluster.kill(await cluster.master());
+  await run('node', ['dist/shutdown-outage.js', JSON.stringify(cluster.sentinels)], folder);
+}
+
 /** Returns the scenarios by name, the two quick ones first. Each resolves with a summary, or rejects. */
 export function scenariosOf(folder, library) {
   const faults = Object.entries(scenarios).map(([name, body]) => [

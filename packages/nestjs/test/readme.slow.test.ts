@@ -121,7 +121,7 @@ test('the throttler counts requests across applications', async () => {
 
 /** Starts the throttler on its own deployment. Returns a function that sends a request, and returns its status. */
 async function startThrottler({ sentinels }: Pick<Cluster, 'sentinels'>): Promise<() => Promise<number>> {
-  const options = `sentinels: ${JSON.stringify(sentinels)}, logger: false, startupTimeoutMs: 500, shutdownTimeoutMs: 100,`;
+  const options = `sentinels: ${JSON.stringify(sentinels)}, logger: false, startupTimeoutMs: 500, shutdownTimeoutMs: 100, shutdownOutageMs: 100,`;
   const root = await run(rootModule, 'export { AppModule };', (code) =>
     code.replace(/sentinels: .*/, options),
   );
@@ -204,7 +204,7 @@ test('with @SkipThrottle(), the metrics have no limit, and are served in an outa
   vi.stubEnv('REDIS_SENTINEL_NAME', own.name);
   onTestFinished(() => void vi.unstubAllEnvs());
   const { AppModule, StatusController } = await loadApplication((code) =>
-    code.replace('...optionsFromEnv(),', '$& shutdownTimeoutMs: 100,'),
+    code.replace('...optionsFromEnv(),', '$& shutdownTimeoutMs: 100, shutdownOutageMs: 100,'),
   );
   SkipThrottle()(StatusController);
   const app = await listen({ imports: [AppModule, await moduleOf('ThrottlerModule', 'RateLimitModule')] });
