@@ -30,8 +30,8 @@ const setups = Object.entries(versions).flatMap(([version, tagsOn]) =>
 
 describe.each(setups)('Cacheable $version, throwOnErrors $throwOnErrors', ({ tagsOn, throwOnErrors }) => {
   /** The entry `invalid` has an older version of its tag than `valid`. */
-  async function withTwoEntries(): Promise<[Tags, Process]> {
-    const process = world.start({ throwOnErrors });
+  async function withTwoEntries(writeTimeoutMs?: number): Promise<[Tags, Process]> {
+    const process = world.start({ throwOnErrors, writeTimeoutMs });
     const tags = tagsOn(process.store);
     await after(50, tags.setKeyTags('invalid', ['product']));
     await after(50, tags.invalidateTag('product'));
@@ -44,20 +44,26 @@ describe.each(setups)('Cacheable $version, throwOnErrors $throwOnErrors', ({ tag
     ['busy', () => (world.server.refusal = 'BUSY')],
   ];
 
-  it.each(outages)('a read of tags waits while Redis is %s', async (_, fail) => {
-    const [tags, process] = await withTwoEntries();
-    fail(process);
-    const staleKeys = tags.getStaleKeys(['invalid', 'valid']);
-    await after(9000);
-    world.server.refusal = undefined;
-    process.client.reconnect();
-    expect(await after(6000, staleKeys)).toEqual(['invalid']);
-  });
+  describe.each([
+    { writeTimeoutMs: undefined, waitMs: 60_000 },
+    { writeTimeoutMs: 500, waitMs: 15_000 },
+  ])('with writeTimeoutMs $writeTimeoutMs', ({ writeTimeoutMs, waitMs }) => {
+    it.each(outages)('a read of tags waits while Redis is %s', async (_, fail) => {
+      const [tags, process] = await withTwoEntries(writeTimeoutMs);
+      fail(process);
+      const staleKeys = tags.getStaleKeys(['invalid', 'valid']);
+      await after(waitMs - 6000);
+      world.server.refusal = undefined;
+      process.client.reconnect();
+      expect(await after(6000, staleKeys)).toEqual(['invalid']);
+    });
 
-  it.each(outages)('entries are stale once Redis has been %s for 15 s', async (_, fail) => {
-    const [tags, process] = await withTwoEntries();
-    fail(process);
-    expect(await after(31_000, tags.getStaleKeys(['invalid', 'valid']))).toEqual(['invalid', 'valid']);
+    it.each(outages)(`entries are stale once Redis has been %s for ${waitMs} ms`, async (_, fail) => {
+      const [tags, process] = await withTwoEntries(writeTimeoutMs);
+      fail(process);
+      const staleKeys = await after(2 * waitMs + 1000, tags.getStaleKeys(['invalid', 'valid']));
+      expect(staleKeys).toEqual(['invalid', 'valid']);
+    });
   });
 
   it('an entry is stale if only its counter cannot be read', async () => {

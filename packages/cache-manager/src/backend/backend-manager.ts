@@ -1,6 +1,7 @@
 // Nest disconnects its stores before the last requests have finished. Those requests read, change and write entries, so
 // every operation must still work. They share one late backend, which does not keep the process alive and closes when idle.
 
+import { maxWaitMs } from '../availability/shutdown.ts';
 import { clock } from '../clock.ts';
 import { Backend, type BackendListener } from './backend.ts';
 import type { ParsedStoreOptions } from '../options/options.ts';
@@ -59,7 +60,13 @@ export class BackendManager {
     this.#idleTimer = clock.setInterval(() => this.#closeIfIdle(), idleMs).unref();
     // The process must not exit before the journal has been replayed or reported.
     const listener = { ...this.#listener, pending: () => this.keepAlive() };
-    this.#latest = new Backend({ ...this.#options, memory: undefined }, listener, this.#latest);
+    // A write that waits keeps the process alive, so it waits no longer than `disconnect()` would.
+    const writeTimeoutMs = Math.min(this.#options.writeTimeoutMs, maxWaitMs);
+    this.#latest = new Backend(
+      { ...this.#options, writeTimeoutMs, memory: undefined },
+      listener,
+      this.#latest,
+    );
   }
 
   #closeIfIdle(): void {

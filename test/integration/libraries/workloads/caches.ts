@@ -14,9 +14,8 @@ interface Cache {
   del(key: string): Promise<unknown>;
 }
 
-/** @keyv/redis has no timeouts. Ours would drop a `set()` in an outage, and at random on a busy machine. */
 function optionsFor({ name: namespace, deployment }: Setup): StoreOptions {
-  return { resolver: deployment, namespace, readTimeoutMs: 30_000, writeTimeoutMs: 30_000 };
+  return { resolver: deployment, namespace };
 }
 
 function plainClient({ deployment: { name, sentinels } }: Setup): never {
