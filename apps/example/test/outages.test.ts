@@ -124,8 +124,9 @@ interface Cell {
   readonly moment: (typeof moments)[number];
 }
 
-/** Here a call that has been sent has no timeout. It waits for the master's reply, or until a failover has ended. */
+/** Here a call has no timeout, or one of a minute. It waits for the master's reply, or until a failover has ended. */
 function waitsForMaster({ client, fault, moment }: Cell): boolean {
+  if (client === 'store') return moment !== 'at startup';
   const isOpen = moment === 'while in use' && (fault === 'hung' || fault === 'too slow');
   return client === 'node-redis' ? isOpen || moment === 'after a failover' : isOpen && client === 'factory';
 }
