@@ -5,31 +5,33 @@ export const reads: string = `
   bitpos bitrangeintarray clusterscan dbsize digest dump eval_ro evalsha_ro exists expiretime fcall_ro geodist
   geohash geopos georadius_ro georadiusbymember_ro geosearch get getbit getrange hexists hexpiretime hget
   hgetall hkeys hlen hmget hpexpiretime hpttl hrandfield hscan hstrlen httl hvals keys lcs lindex llen lolwut
-  lpos lrange mget pexpiretime pfcount pttl randomkey scan scard sdiff sdiffcard sexpiretime sinter sintercard
-  sismember smembers smismember sort_ro spexpiretime spttl srandmember sscan strlen sttl substr sunion
-  sunioncard touch ttl type vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vsim xlen
-  xpending xrange xread xrevrange zcard zcount zdiff zinter zintercard zlexcount zmscore zrandmember zrange
-  zrangebylex zrangebyscore zrank zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion
+  lpos lrange mget pexpiretime pfcount phget phgetall phmget phpathcount phpathexists phpathscan phprefixes
+  phscan pttl randomkey scan scard sdiff sdiffcard sexpiretime sinter sintercard sismember smembers smismember
+  sort_ro spexpiretime spttl srandmember sscan strlen sttl substr sunion sunioncard touch ttl type vcard vdim
+  vemb vgetattr vinfo vismember vlinks vrandmember vrange vsim xlen xpending xrange xread xrevrange zcard
+  zcount zdiff zinter zintercard zlexcount zmscore zrandmember zrange zrangebylex zrangebyscore zrank
+  zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion
 `;
 
 export const writes: string = `
   append ardel ardelrange arinsert armset arring arseek arset bitfield bitop bless blmove blmovem blmpop blpop
   brpop brpoplpush bzmove bzmpop bzpopmax bzpopmin cluster copy decr decrby del delex delifeq eval evalsha
-  expire expireat fcall flushall flushdb function geoadd georadius georadiusbymember geosearchstore getdel
-  getex getset hdel hexpire hexpireat hgetdel hgetex himport hincrby hincrbyfloat hmset hpersist hpexpire
-  hpexpireat hset hsetex hsetnx incr incrby incrbyfloat increx linsert lmove lmovem lmpop lpop lpush lpushx
-  lrem lset ltrim migrate move mset msetex msetnx persist pexpire pexpireat pfadd pfdebug pfmerge psetex
-  rename renamenx restore restore-asking rpop rpoplpush rpush rpushx sadd saddex sdiffstore set setbit setex
-  setnx setrange sexpire sexpireat sinterstore smove sort spersist spexpire spexpireat spop srem sunionstore
-  swapdb trimslots unlink vadd vrem vsetattr xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex xgroup
-  xidmprecord xnack xreadgroup xsetid xtrim zadd zdiffstore zincrby zinterstore zmove zmovemember zmpop
-  zpopmax zpopmin zrangestore zrem zremrangebylex zremrangebyrank zremrangebyscore zunionstore
+  exec expire expireat fcall flushall flushdb function geoadd georadius georadiusbymember geosearchstore
+  getdel getex getset hdel hexpire hexpireat hgetdel hgetex himport hincrby hincrbyfloat hmset hpersist
+  hpexpire hpexpireat hset hsetex hsetnx incr incrby incrbyfloat increx linsert lmove lmovem lmpop lpop lpush
+  lpushx lrem lset ltrim migrate move mset msetex msetnx persist pexpire pexpireat pfadd pfdebug pfmerge phdel
+  phmset phpathdel phset psetex rename renamenx restore restore-asking rpop rpoplpush rpush rpushx sadd saddex
+  sdiffstore set setbit setex setnx setrange sexpire sexpireat sinterstore smove sort spersist spexpire
+  spexpireat spop srem sunionstore swapdb trimslots unlink vadd vrem vsetattr xack xackdel xadd xautoclaim
+  xcfgset xclaim xdel xdelex xgroup xidmprecord xnack xreadgroup xsetid xtrim zadd zdiffstore zincrby
+  zinterstore zmove zmovemember zmpop zpopmax zpopmin zrangestore zrem zremrangebylex zremrangebyrank
+  zremrangebyscore zunionstore
 `;
 
 export const idempotent: string = `
-  asking auth command discard echo exec hello info lastsave memory multi object ping psubscribe pubsub
-  punsubscribe quit readonly readwrite reset role script select ssubscribe subscribe sunsubscribe time
-  unsubscribe unwatch wait waitaof watch xinfo
+  asking auth command discard echo hello info lastsave memory multi object ping psubscribe pubsub punsubscribe
+  quit readonly readwrite reset role script select ssubscribe subscribe sunsubscribe time unsubscribe unwatch
+  wait waitaof watch xinfo
 `;
 
 export const others: string = `

@@ -12,6 +12,10 @@ test.each([
   ['blmove', 'write', true],
   ['xread', 'none', true],
   ['scan', 'none', false],
+  ['phget', 'read', false],
+  ['phset', 'write', false],
+  ['phscan', 'none', false],
+  ['phpathscan', 'read', false],
   ['publish', 'other', false],
 ])('%s has the effect %s', (name, effect, isBlocking) => {
   expect(commandInfo(name)).toMatchObject({ name: name.toLowerCase(), effect, isBlocking, isKnown: true });

@@ -10,7 +10,8 @@ export type Effect = 'read' | 'write' | 'none' | 'other';
 
 /** Commands that change or depend on the state of their connection or server. */
 const stateful = {
-  scan: 'scan hscan sscan zscan',
+  // Not PHPATHSCAN, whose cursor encodes the last path and is valid on every server.
+  scan: 'scan hscan sscan zscan phscan',
   script: 'eval eval_ro evalsha evalsha_ro script',
   setting: 'auth hello select readonly readwrite himport',
   client: 'client',

@@ -69,6 +69,8 @@ it.each([
   ['hscan', 1],
   ['SScan', 1],
   ['zscan', 1],
+  ['phscan', 2],
+  ['phpathscan', undefined],
   ['get', undefined],
 ])('finds the cursor argument of %s', (command, position) => {
   expect(cursorPosition(command)).toBe(position);

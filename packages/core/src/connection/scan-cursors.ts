@@ -6,6 +6,7 @@ const positions: ReadonlyMap<string, number> = new Map([
   ['hscan', 1],
   ['sscan', 1],
   ['zscan', 1],
+  ['phscan', 2],
 ]);
 
 /** Returns the index of a command's cursor argument: 0 for `SCAN`, 1 for `HSCAN`, `undefined` if it has none. */
@@ -27,7 +28,7 @@ interface Tagged {
 }
 
 /**
- * Makes `SCAN`, `HSCAN`, `SSCAN` and `ZSCAN` safe across a failover. A cursor from one server would skip keys on
+ * Makes `SCAN`, `HSCAN`, `SSCAN`, `ZSCAN` and `PHSCAN` safe across a failover. A cursor from one server would skip keys on
  * another, so each cursor is tagged with its server, and the scan restarts when the server changes. It may then return
  * keys twice, but misses none. Servers ignore the tag, so a tagged cursor can be stored or passed to any client.
  *
