@@ -35,3 +35,12 @@ test("with `role: 'replica'`, no command is sent to the master", async () => {
   onTestFinished(() => client.close());
   await expect(client.set('key', 'value')).rejects.toThrow('set `readFrom` or `readReplicas`');
 });
+
+test('scopedConnection() is refused without waiting for a master', async () => {
+  const client = createGlideClient('redis://127.0.0.1:1', { lazyConnect: true });
+  onTestFinished(() => client.close());
+  await expect(client.scopedConnection()).rejects.toMatchObject({
+    code: 'INVALID_OPTION',
+    message: expect.stringContaining('create another client') as unknown,
+  });
+});

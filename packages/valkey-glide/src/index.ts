@@ -8,8 +8,8 @@ import type { GlideOptions } from './options.ts';
 export type { GlideOptions } from './options.ts';
 
 /**
- * Creates a Valkey GLIDE client that follows the master through every failover. It has all methods of `GlideClient`. It
- * connects in the background, and commands wait for the connection.
+ * Creates a Valkey GLIDE client that follows the master through every failover. It has all methods of `GlideClient`, but
+ * refuses `scopedConnection()`. It connects in the background, and commands wait for the connection.
  *
  * `source` is a resolver, or the options or URL for a resolver that is closed with the client.
  *

@@ -1,5 +1,6 @@
 import { clearTimeout, setTimeout } from 'node:timers';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
+import type { ConnectionOptions } from 'node:tls';
 import {
   isSwitchmasterError,
   SwitchmasterError,
@@ -16,8 +17,9 @@ import {
 } from '@switchmaster/core/internal';
 import { GlideClient } from '@valkey/valkey-glide';
 import { PrivateListener } from './listener.ts';
-import { credentialsOf, glideConfigOf, tlsOf, usesIam, type GlideOptions } from './options.ts';
+import { credentialsOf, glideConfigOf, usesIam, type GlideOptions } from './options.ts';
 import { removeSocketFileAtExit } from './socket-file.ts';
+import { tlsOf } from './tls.ts';
 
 export interface ConnectionEvents {
   /** Called when commands can be sent. */
@@ -38,6 +40,7 @@ export class LoopbackConnection {
   /** The number of moves that may have lost a write of this client. */
   lossyMoves = 0;
   readonly #options: GlideOptions;
+  readonly #tls: ConnectionOptions | undefined;
   readonly #events: ConnectionEvents;
   readonly #lease: ResolverLease;
   readonly #listener: PrivateListener;
@@ -55,11 +58,12 @@ export class LoopbackConnection {
     events: ConnectionEvents,
   ) {
     this.#options = options;
+    this.#tls = tlsOf(options);
     this.#events = events;
     this.credentials = credentialsOf(options);
     const credentials = (): Credentials | undefined => this.credentials;
     this.#lease = new ResolverLease(source, {
-      node: { credentials: clientCredentials(credentials, optionNames), tls: tlsOf(options) },
+      node: { credentials: clientCredentials(credentials, optionNames), tls: this.#tls },
     });
     this.resolver = this.#lease.acquire(this);
     const createStream = (): FailoverStream => this.#createStream({ ...streamOptions, credentials });
@@ -113,6 +117,7 @@ export class LoopbackConnection {
     const { signal } = this.#closing;
     if ((Reflect.get(this.#options, 'role') || 'master') !== 'master')
       throw invalid('GLIDE has no option `role`. To read from a replica, set `readFrom` or `readReplicas`.');
+    await this.#checkClientCertificate();
     const master = await this.resolver.master({ signal });
     await this.#checkTls();
     const port = await this.#listener.listen();
@@ -129,6 +134,16 @@ export class LoopbackConnection {
     // If its `addressResolver` fails, GLIDE connects to the configured address.
     client.close();
     throw new SwitchmasterError('TIMED_OUT', 'GLIDE did not connect through the adapter. Retry the command.');
+  }
+
+  /** This precedes the wait for a master, which may reject a resolver without the certificate. */
+  async #checkClientCertificate(): Promise<void> {
+    if (this.#tls?.cert === undefined) return;
+    const { tls } = await nodeConnectionOptions(this.resolver);
+    if (String(tls?.cert) !== this.#tls.cert)
+      throw invalid(
+        "`mutualTls` is set, but the resolver's `node.tls` does not have that certificate. Move it to `cert` and `key` there.",
+      );
   }
 
   async #checkTls(): Promise<void> {

@@ -1,3 +1,4 @@
+import { SwitchmasterError } from '@switchmaster/core';
 import { commandInfo, nodeConnectionOptions, withRemainingTimeout } from '@switchmaster/core/internal';
 import { GlideClient, type Decoder, type GlideClientConfiguration } from '@valkey/valkey-glide';
 import { Calls, type CallKind } from './calls.ts';
@@ -52,10 +53,18 @@ const ownMethods = {
   },
 };
 
+/** That connection waits for a reply before it sends the listener's secret, so it would time out. */
+function scopedConnection(): Promise<never> {
+  const message =
+    'scopedConnection() is not supported, because its connection cannot authenticate to the adapter. For WATCH or blocking commands, create another client with createGlideClient(resolver).';
+  return Promise.reject(new SwitchmasterError('INVALID_OPTION', message));
+}
+
 const methods: object = Object.assign(
   Object.create(GlideClient.prototype) as object,
   forwardedMethods(),
   ownMethods,
+  'scopedConnection' in GlideClient.prototype && { scopedConnection },
 );
 
 type Config = GlideOptions & { readonly [sourceOf]?: Calls['source'] };

@@ -5,7 +5,6 @@ import {
   type DurableWriteOptions,
   type NodeAddress,
   type ReadReplicasOptions,
-  type ServerOptions,
 } from '@switchmaster/core';
 import {
   parseDurable,
@@ -121,13 +120,6 @@ function addressesOf(
 
 export function credentialsOf({ credentials }: GlideOptions): Credentials | undefined {
   return credentials && 'password' in credentials ? credentials : undefined;
-}
-
-/** The client's TLS options, for a resolver that is created for it. */
-export function tlsOf({ useTLS, advancedConfiguration }: GlideOptions): ServerOptions['tls'] {
-  const { insecure = false, rootCertificates } = advancedConfiguration?.tlsAdvancedConfiguration ?? {};
-  const ca = rootCertificates === undefined ? {} : { ca: String(rootCertificates) };
-  return useTLS ? { rejectUnauthorized: !insecure, ...ca } : undefined;
 }
 
 export function usesIam({ credentials }: GlideOptions): boolean {
