@@ -317,6 +317,28 @@ it('rejects a sentinel.conf with unbalanced quotes, as Sentinel does', async () 
   await expect(read(['-c', path])).rejects.toHaveProperty('message', `${path}: unbalanced quotes in line 2`);
 });
 
+it.each([
+  ['sentinel monitor\u00A0n 10.0.0.1 6379 2', 'line 3 has a no-break space (U+00A0)'],
+  ['sentinel auth-pass\u00A0m hunter2', 'line 3 has a no-break space (U+00A0)'],
+  ['requirepass hunter2\u00A0', 'line 3 has a no-break space (U+00A0)'],
+  ['\u200Brequirepass hunter2', 'line 3 has an invisible character (U+200B)'],
+  ['port ${PORT}', "expected a port in line 3, got '${PORT}'. Variables are not expanded"],
+  ['sentinel announce-port $PORT', "expected a port in line 3, got '$PORT'"],
+])('names the mistake in the line %j of a sentinel.conf', async (line, message) => {
+  await file('pasted-common.conf', 'dir /tmp\nloglevel notice\n');
+  const path = await file(
+    'pasted.conf',
+    `include pasted-common.conf\nsentinel monitor m 10.0.0.1 6379 2\n${line}\n`,
+  );
+  await expect(read(['-c', path])).rejects.toThrow(`${path}: ${message}`);
+  await expect(read(['-c', path])).rejects.not.toThrow('hunter2');
+});
+
+it('accepts a no-break space in a comment, an empty line or a quoted value of a sentinel.conf', async () => {
+  const content = '#\u00A0ours\n\u00A0\nsentinel monitor m 10.0.0.1 6379 2\nrequirepass "a\u00A0b"\n';
+  expect((await read(['-c', await file('spaces.conf', content)])).sentinel.password).toBe('a\u00A0b');
+});
+
 describe('hand-written config files', () => {
   it.each<[string, string, string]>([
     [

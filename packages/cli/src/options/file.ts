@@ -1,14 +1,14 @@
-import { dirname, resolve } from 'node:path';
 import { inspect } from 'node:util';
 import { parseJSON5 } from 'confbox/json5';
 import { parseYAML } from 'confbox/yaml';
 import { lilconfig } from 'lilconfig';
 import { asUsage, UsageError } from '../terminal/errors.ts';
+import { linesOf } from './conf-lines.ts';
 import { expectDecoded, readText } from './text-file.ts';
 import { checkSettings } from './file-settings.ts';
 import type { Source } from './origin.ts';
 import type { Settings } from './settings.ts';
-import { directiveOf, isSentinelConf, settingsFromSentinelConf, splitArgs } from './sentinel-conf.ts';
+import { directiveOf, isSentinelConf, settingsFromSentinelConf } from './sentinel-conf.ts';
 
 export const fileName = 'switchmaster.json';
 const extensions = ['.json', '.JSON', '.jsonc', '.json5', '.yaml', '.yml'];
@@ -22,10 +22,11 @@ const extensions = ['.json', '.JSON', '.jsonc', '.json5', '.yaml', '.yml'];
 export async function settingsFromFile(path: string | undefined, overrides: Settings): Promise<Source[]> {
   const file = path ?? (await findFile());
   if (file === undefined) return [{ settings: {}, nameOf: (key) => `${fileName}: \`${key}\`` }];
-  const text = await withIncludes(await readText(file, 'the config file'), file);
-  const isConf = isSentinelConf(text);
+  const text = await readText(file, 'the config file');
+  const lines = /^\s*[{[/]/.test(text) ? [] : await linesOf(text, file);
+  const isConf = isSentinelConf(lines);
   const masters = isConf
-    ? settingsFromSentinelConf(text, file, overrides)
+    ? settingsFromSentinelConf(lines, file, overrides)
     : [asUsage(() => checkSettings(parse(text, file), file))];
   // Unlike JSON.stringify(), this accepts a circular YAML alias.
   expectDecoded(inspect(masters, { depth: null }), file);
@@ -42,20 +43,6 @@ async function findFile(): Promise<string | undefined> {
   return found?.filepath;
 }
 
-const maxIncludes = 16;
-
-/** Expands the `include` directives of a `sentinel.conf`. */
-async function withIncludes(text: string, file: string, depth = 0): Promise<string> {
-  if (depth > maxIncludes || /^\s*[{[/]/.test(text)) return text;
-  const lines = text.split(/\r\n?|\n/).map(async (line) => {
-    const [directive, path] = splitArgs(line) ?? [];
-    if (directive !== 'include' || path === undefined) return line;
-    const included = resolve(dirname(file), path);
-    return await withIncludes(await readText(included, `${file}: \`include\``), included, depth + 1);
-  });
-  return (await Promise.all(lines)).join('\n');
-}
-
 /** Parses YAML, or JSON that may have comments and trailing commas. */
 function parse(text: string, file: string): unknown {
   const isJson = /^\s*(?:\{|\/[/*])/.test(text);
@@ -68,9 +55,9 @@ function parse(text: string, file: string): unknown {
     const { lineNumber, mark } = error as { lineNumber?: number; mark?: { line: number } };
     const line = lineNumber ?? (mark && mark.line + 1);
     position = line === undefined ? '' : ` (line ${line})`;
-    if (!isJson) expectPlainSpaces(text, file);
   }
   if (typeof value === 'object' && value !== null) return value;
+  if (!isJson) expectPlainSpaces(text, file);
   const expected = `${isJson ? 'JSON' : 'JSON or YAML'}, or a sentinel.conf with "sentinel monitor"`;
   throw new UsageError(
     `${file}: expected ${expected}${text.trim() === '' ? ', got an empty file' : position}`,

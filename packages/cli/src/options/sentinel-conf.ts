@@ -1,12 +1,9 @@
 import { dirname, resolve } from 'node:path';
-import { splitInline } from '@switchmaster/core/internal/cli';
 import { UsageError } from '../terminal/errors.ts';
+import { parseLine, type Directive, type Line } from './conf-lines.ts';
 import { masterNameInUrl } from './url.ts';
 import type { SettingPath } from './origin.ts';
 import type { Kind, ServerSettings, Settings } from './settings.ts';
-
-/** The arguments of one line. The first is the directive, in lowercase. */
-type Directive = readonly string[];
 
 /** The directive that each setting comes from, for messages. */
 const directives: Readonly<Partial<Record<SettingPath, string>>> = {
@@ -31,8 +28,8 @@ export function directiveOf(path: SettingPath): string {
 }
 
 /** Whether a config file is a `sentinel.conf` rather than JSON or YAML. */
-export function isSentinelConf(text: string): boolean {
-  return /^[^\S\r\n]*sentinel\s+monitor\s/im.test(text);
+export function isSentinelConf(lines: readonly Line[]): boolean {
+  return lines.some(({ text }) => /^\s*sentinel\s+monitor\s+\S/i.test(text));
 }
 
 /**
@@ -41,8 +38,12 @@ export function isSentinelConf(text: string): boolean {
  * @param overrides The settings from flags and the environment. If they contain a master name, it selects one of the
  * masters in the file.
  */
-export function settingsFromSentinelConf(text: string, file: string, overrides: Settings): Settings[] {
-  const lines = splitLines(text, file);
+export function settingsFromSentinelConf(
+  content: readonly Line[],
+  file: string,
+  overrides: Settings,
+): Settings[] {
+  const lines = content.map(parseLine);
   const names = lines.filter((line) => isSentinelDirective(line, 'monitor')).flatMap((line) => line[2] ?? []);
   const wanted = overrides.name ?? masterNameInUrl(overrides.url);
   const hasOtherSentinels = overrides.url !== undefined || overrides.sentinels !== undefined;
@@ -177,21 +178,4 @@ function valueOf(lines: readonly Directive[], directive: string): string | undef
 
 function joinHostPort(host: string, port: string): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
-}
-
-function splitLines(text: string, file: string): Directive[] {
-  return text.split(/\r\n?|\n/).map((line, index) => {
-    const args = splitArgs(line);
-    if (args === undefined) throw new UsageError(`${file}: unbalanced quotes in line ${index + 1}`);
-    return args;
-  });
-}
-
-/** Splits a line as Redis does. Returns `undefined` for unbalanced quotes. */
-export function splitArgs(line: string): Directive | undefined {
-  if (/^\s*#/.test(line)) return [];
-  // Escapes stand for bytes: `ü` is `\xc3\xbc`.
-  const bytes = splitInline(Buffer.from(line).toString('latin1'));
-  const args = bytes?.map((arg) => Buffer.from(arg, 'latin1').toString());
-  return args?.map((arg, i) => (i === 0 ? arg.toLowerCase() : arg));
 }

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { splitArgs } from '../options/sentinel-conf.ts';
+import { splitArgs } from '../options/conf-lines.ts';
 import { escapeGlob, printable, printableJson, quote } from './quote.ts';
 
 const hostile = [
