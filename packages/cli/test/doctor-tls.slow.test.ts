@@ -37,6 +37,26 @@ it('certificates that do not match the announced address', async () => {
   expect(found[0]?.what).toContain('127.0.0.1');
 });
 
+it('sentinels that reject such a certificate', async ({ skip }) => {
+  const tls = selfSignedCertificate();
+  await using servers = await startCluster({ tls, replicas: 0, sentinels: 1 });
+  const setting = await servers.sentinelCommand(0, 'SENTINEL', 'CONFIG', 'GET', 'tls-verify-hostnames');
+  skip(!JSON.stringify(setting).includes('yes'), 'needs Redis 8.12');
+  const shared = issueCertificate(tls, { hosts: ['redis.example'] });
+  const [cert, key] = [join(servers.folder, 'shared.crt'), join(servers.folder, 'shared.key')];
+  await Promise.all([writeFile(cert, shared.cert), writeFile(key, shared.key)]);
+  const master = await servers.master();
+  await master.command('CONFIG', 'SET', 'tls-cert-file', cert, 'tls-key-file', key);
+  await master.command('CLIENT', 'KILL', 'TYPE', 'normal');
+  const access = { sentinel: { tls: { ca: tls.ca } }, node: { tls: { ...trusting, ca: tls.ca } } };
+  const alarms = async () => ofRule('false-alarm', await findings(servers, access));
+
+  const advice = 'SENTINEL CONFIG SET tls-verify-hostnames no';
+  await eventually(async () => expect((await alarms())[0]?.todo).toContain(advice));
+  await servers.sentinelCommand(0, 'SENTINEL', ...advice.split(' ').slice(1));
+  await eventually(async () => expect(await alarms()).toEqual([]));
+});
+
 it('a configured host name that the certificate has causes no finding', async () => {
   const certificate = selfSignedCertificate({ hosts: ['localhost'] });
   await using servers = await startCluster({ tls: certificate, replicas: 0 });

@@ -26,11 +26,15 @@ export async function querySentinel(
   ]);
   const clients = queries.failure ? emptyClientList : await readClients(member);
   const missingPermissions = await missingPermissionsAtSentinel(queries, clients.sentinelUsers);
-  // No rule needs this, so a denial is not reported.
-  const defaultUser =
+  // No rule needs these, so a denial is not reported.
+  const optional = async (command: string, ...args: string[]): Promise<Reply> =>
     member.connection && !queries.failure
-      ? await query(member.connection, 'ACL', 'GETUSER', 'default').catch(() => null)
+      ? await query(member.connection, command, ...args).catch(() => null)
       : null;
+  const [defaultUser, config] = await Promise.all([
+    optional('ACL', 'GETUSER', 'default'),
+    optional('SENTINEL', 'CONFIG', 'GET', 'tls-verify-hostnames'),
+  ]);
   const [host, port] = toStrings(address ?? null);
   return {
     kind: 'sentinel',
@@ -50,6 +54,7 @@ export async function querySentinel(
     master: toRow(master ?? null),
     replicas: toRows(replicas ?? null),
     peers: toRows(peers ?? null),
+    verifiesHostnames: toRow(config).get('tls-verify-hostnames') === 'yes',
     quorumError: quorumError(quorum),
   };
 }

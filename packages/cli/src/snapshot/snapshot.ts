@@ -69,6 +69,8 @@ export interface SentinelSnapshot extends ServerSnapshot {
   readonly master: Row;
   readonly replicas: readonly Row[];
   readonly peers: readonly Row[];
+  /** Whether it has `tls-verify-hostnames yes`, the default from Redis 8.12. */
+  readonly verifiesHostnames?: boolean | undefined;
   /** Why `SENTINEL CKQUORUM` fails. */
   readonly quorumError: string | undefined;
 }

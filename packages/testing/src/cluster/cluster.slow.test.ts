@@ -89,6 +89,13 @@ describe('Cluster', () => {
       }
     });
 
+    test("fails over with a certificate that lacks the servers' addresses", async () => {
+      const cluster = await start({ tls: selfSignedCertificate({ hosts: ['redis.test'] }), replicas: 1 });
+      const old = await cluster.master();
+      await cluster.kill(old);
+      expect(await cluster.masterAfter(old)).toBe(cluster.nodes[1]);
+    });
+
     test('supports mutual TLS', async () => {
       const tls = selfSignedCertificate();
       const demand = { 'tls-auth-clients': 'yes' };

@@ -1,5 +1,6 @@
-import { randomBytes } from 'node:crypto';
+import { randomBytes, X509Certificate } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { isIP } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Address, formatAddress } from '../wire/address.ts';
@@ -122,7 +123,11 @@ export class Servers {
   /** Starts a server and resolves when it responds. */
   async launch(member: Member): Promise<void> {
     await this.startAndPing(member);
-    if (member instanceof ClusterSentinel) await shortenTilt(member);
+    if (!(member instanceof ClusterSentinel)) return;
+    await shortenTilt(member);
+    const { tls } = this.#options;
+    if (tls && !this.#members.every((one) => isValidFor(tls.cert, one.addresses.announce)))
+      await verifyOnlyAuthority(member);
   }
 
   /** Like {@link launch}, but leaves a sentinel's timers as they are. */
@@ -191,6 +196,20 @@ export class Servers {
 async function shortenTilt(sentinel: ClusterSentinel): Promise<void> {
   // Sentinels before Redis 7 have no such setting.
   await sentinel.command('SENTINEL', 'DEBUG', 'TILT-PERIOD', 1000).catch(() => {});
+}
+
+function isValidFor(pem: string, { host }: Address): boolean {
+  const certificate = new X509Certificate(pem);
+  return (isIP(host) ? certificate.checkIP(host) : certificate.checkHost(host)) !== undefined;
+}
+
+/**
+ * From Redis 8.12, sentinels reject a certificate that lacks the address of its server. The caller's certificate cannot
+ * have the addresses of `addressing: 'hosts'`, which are chosen later.
+ */
+async function verifyOnlyAuthority(sentinel: ClusterSentinel): Promise<void> {
+  // Other sentinels have no such setting.
+  await sentinel.command('SENTINEL', 'CONFIG', 'SET', 'tls-verify-hostnames', 'no').catch(() => {});
 }
 
 function credentials(password: string | undefined, users: readonly string[]): Credentials | undefined {

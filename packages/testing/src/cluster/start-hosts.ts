@@ -14,7 +14,7 @@ import type { MemberAddresses } from './network.ts';
 import { Servers } from './servers.ts';
 import { replicates } from './start-cluster.ts';
 
-/** The name in the certificate. Node.js verifies no certificate against the hosts' names, because they are non-canonical IP addresses. */
+/** The name that clients verify. Unlike the sentinels, Node.js cannot verify the hosts' names, which are non-canonical IP addresses. */
 export const servername = 'redis.test';
 
 export interface Host {
@@ -45,7 +45,7 @@ export async function startHosts(
   const master = hostIn(network, 1);
   const hosts = [master, hostIn(network, 2), hostIn(network, 3)];
   const ips = hosts.map(({ ip }) => ip);
-  const tls = selfSignedCertificate({ hosts: [servername] });
+  const tls = selfSignedCertificate({ hosts: [servername, ...hosts.map(({ name }) => name), ...ips] });
   const resolved = resolveOptions({ ...options, tls, addressing: 'hosts', startTimeoutMs: 120_000 });
   const servers = new Servers(resolved, reservations);
   try {

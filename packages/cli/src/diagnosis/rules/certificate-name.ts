@@ -22,8 +22,8 @@ export const certificateName: Rule = {
             : sentence(`The certificate of ${nameOf(server)} does not match its address: ${problem}`),
           why: rejected
             ? 'Clients that verify certificates cannot connect to it, now or after a failover.'
-            : 'Only clients that set the TLS servername can connect.',
-          todo: 'Issue a certificate with the announced address in its subjectAltName, announce a name that the certificate has, or set the TLS options ca and servername in the clients.',
+            : 'Only clients that set the TLS servername can connect. From Redis 8.12, sentinels reject it too by default, and then cannot fail over.',
+          todo: 'Issue a certificate with the announced address in its subjectAltName, or announce a name that the certificate has. Or set the TLS options ca and servername in the clients, and from Redis 8.12 also tls-expected-peer-name or "sentinel tls-verify-hostnames no" in each sentinel.conf.',
           about: [formatAddress(server.address)],
         },
       ];

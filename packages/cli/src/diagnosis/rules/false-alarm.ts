@@ -1,3 +1,4 @@
+import { withCertificateAdvice } from '../certificate-names.ts';
 import { fromSentinel, queryableNode } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
@@ -59,14 +60,15 @@ function describe(
   const isMajority = reporters.length > monitoringSentinels(snapshot).length / 2;
   const requiresAuth = snapshot.nodes.some(({ allowsAnonymous }) => allowsAnonymous === false);
   const credentials = `SENTINEL SET ${quote(snapshot.name, 'redis-cli')} auth-pass <password> (also set auth-user if the sentinels do not log in as the default user)`;
+  const advice = requiresAuth
+    ? `Give each of these sentinels the password of the nodes: ${credentials}. If the password is already correct, check firewalls and tls-replication.`
+    : 'Check firewalls and tls-replication between the sentinels and the nodes. If a node has just restarted, run the doctor again.';
   return [
     {
       severity: isMajority && nodes.some((node) => node === master) ? 'problem' : 'warning',
       what: `${plural(reporters, 'Sentinel', 'Sentinels')} ${list(addressesOf(reporters))} ${plural(reporters, 'marks', 'mark')} ${list(addressesOf(nodes))} as down, but ${plural(nodes, 'it responds', 'they respond')} from here.`,
       why: 'A sentinel that wrongly marks the master as down votes for a needless failover. A sentinel that wrongly marks a replica as down cannot promote that replica.',
-      todo: requiresAuth
-        ? `Give each of these sentinels the password of the nodes: ${credentials}. If the password is already correct, check firewalls and tls-replication.`
-        : 'Check firewalls and tls-replication between the sentinels and the nodes. If a node has just restarted, run the doctor again.',
+      todo: withCertificateAdvice(reporters, nodes, advice),
       about: addressesOf(reporters),
     },
   ];

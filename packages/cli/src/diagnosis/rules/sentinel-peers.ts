@@ -1,3 +1,4 @@
+import { withCertificateAdvice } from '../certificate-names.ts';
 import { resetSentinels } from '../sentinel-reset.ts';
 import { fromSentinel } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
@@ -62,7 +63,11 @@ function markedDownByPeers(snapshot: Snapshot): Finding[] {
       severity: 'problem',
       what: `Other sentinels mark ${list(addressesOf(marked))} as down, but ${plural(marked, 'it responds', 'they respond')} from here.`,
       why: 'Sentinels cannot get a vote from a sentinel that they cannot reach, and a failover needs votes from a majority.',
-      todo: 'If the sentinels require a password, use the same requirepass everywhere, or set sentinel-user and sentinel-pass in each sentinel.conf. Otherwise check firewalls and tls-replication.',
+      todo: withCertificateAdvice(
+        snapshot.sentinels,
+        marked,
+        'If the sentinels require a password, use the same requirepass everywhere, or set sentinel-user and sentinel-pass in each sentinel.conf. Otherwise check firewalls and tls-replication.',
+      ),
       about: addressesOf(marked),
     },
   ];
