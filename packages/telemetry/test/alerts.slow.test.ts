@@ -1,15 +1,7 @@
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { describe, expect, onTestFinished, test } from 'vitest';
-
-const promtool = process.env['PROMTOOL'] ?? 'promtool';
-const hasPromtool = spawnSync(promtool, ['--version']).status === 0;
-const rules = fileURLToPath(new URL('../dashboards/alerts.yaml', import.meta.url));
-/** promtool ignores the interval of a rule group. Prometheus' default is one minute. */
-const evaluation_interval = /^ +interval: (\w+)/m.exec(readFileSync(rules, 'utf8'))?.[1] ?? '1m';
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { exporters, type Exporter } from './exporters.ts';
+import { hasPromtool, panels, rules, runPromtool, withLabels } from './promtool.ts';
 
 /** The value of a series from each minute on. */
 type Steps = Readonly<Record<number, number | 'stale'>>;
@@ -44,107 +36,122 @@ test('every rule has a fault', () => {
   expect(readFileSync(rules, 'utf8').match(/(?<=alert: )\w+/g)).toEqual(faults.map(([alert]) => alert));
 });
 
-// `.ci/run` installs promtool. Elsewhere this runs if promtool is installed.
-describe.runIf(hasPromtool).each([15, 60])('at a scrape interval of %i s', (everySeconds) => {
-  test.each(faults)(
-    '%s fires only for the fault, while processes start and stop',
-    (alert, minute, kind, witness) => {
-      const healthy = mapSteps(witness, (steps) => ({ 0: steps[0] ?? 0 }));
-      // Every series of a new process starts at 0.
-      const starting = mapSteps(witness, () => ({ 6: 0 }));
-      const stopping = from(7, 'stale', witness);
+const setups = Object.entries(exporters).flatMap(([name, create]) =>
+  [15, 60].map((seconds) => [name, seconds, create] as const),
+);
+
+describe.runIf(hasPromtool).each(setups)(
+  'from %s, at a scrape interval of %i s',
+  (_, everySeconds, create) => {
+    test.each(faults)(
+      '%s fires only for the fault, while processes start and stop',
+      async (alert, minute, kind, witness) => {
+        const healthy = mapSteps(witness, (steps) => ({ 0: steps[0] ?? 0 }));
+        // Every series of a new process starts at 0.
+        const starting = mapSteps(witness, () => ({ 6: 0 }));
+        const stopping = from(7, 'stale', witness);
+        const firing = {
+          alone: [witness],
+          several: [witness, starting, stopping, from(3, 'stale', healthy)],
+          ...(kind === 'event' && { replaced: [stopping, starting], restarted: [from(7, 0, witness)] }),
+        };
+        expect(
+          await checkAlert(alert, minute, firing, {
+            healthy: [healthy, starting, from(7, 'stale', healthy)],
+            ...(kind === 'state' && { recovered: [stopping, healthy] }),
+          }),
+        ).toContain('SUCCESS');
+        expect(
+          await checkAlert(alert, kind === 'event' ? 7 : minute - 1, { alone: [witness] }, {}),
+        ).toContain('SUCCESS');
+      },
+    );
+
+    test.each([
+      ['RedisWritesLost', 4000],
+      ['RedisWritesPossiblyLost', NaN],
+    ])(
+      '%s ends after an hour or a result of 0, and ignores the results of other processes',
+      async (alert, bytes) => {
+        const later = (lost: Steps): Instance => ({
+          [switches]: { 0: 0, 50: 1 },
+          switchmaster_lost_bytes: lost,
+        });
+        expect(
+          await checkAlert(
+            alert,
+            67,
+            { mixed: [later({ 0: 0, 50: bytes }), later({ 0: 0 })] },
+            {
+              expired: [losing(bytes), later({ 0: 0 })],
+              corrected: [later({ 0: 0, 50: bytes, 52: 0 })],
+            },
+          ),
+        ).toContain('SUCCESS');
+      },
+    );
+
+    test('RedisWritesLost is silent if most running processes that saw a failover measured 0', async () => {
+      const started = mapSteps(losing(0), () => ({ 6: 0 }));
+      const stopped = from(6, 'stale', losing(0));
       const firing = {
-        alone: [witness],
-        several: [witness, starting, stopping, from(3, 'stale', healthy)],
-        ...(kind === 'event' && { replaced: [stopping, starting], restarted: [from(7, 0, witness)] }),
+        most: [400, 300, 0].map(losing),
+        half: [400, 0].map(losing),
+        unknown: [400, NaN, NaN].map(losing),
+        started: [losing(400), started, started],
+        stopped: [losing(400), stopped, stopped],
       };
-      expect(
-        checkAlert(alert, minute, firing, {
-          healthy: [healthy, starting, from(7, 'stale', healthy)],
-          ...(kind === 'state' && { recovered: [stopping, healthy] }),
-        }),
-      ).toContain('SUCCESS');
-      expect(checkAlert(alert, kind === 'event' ? 7 : minute - 1, { alone: [witness] }, {})).toContain(
+      expect(await checkAlert('RedisWritesLost', 8, firing, { few: [136, 0, 0].map(losing) })).toContain(
         'SUCCESS',
       );
-    },
-  );
+    });
 
-  test.each([
-    ['RedisWritesLost', 4000],
-    ['RedisWritesPossiblyLost', NaN],
-  ])('%s ends after an hour or a result of 0, and ignores the results of other processes', (alert, bytes) => {
-    const later = (lost: Steps): Instance => ({ [switches]: { 0: 0, 50: 1 }, switchmaster_lost_bytes: lost });
-    expect(
-      checkAlert(
-        alert,
-        67,
-        { mixed: [later({ 0: 0, 50: bytes }), later({ 0: 0 })] },
-        {
-          expired: [losing(bytes), later({ 0: 0 })],
-          corrected: [later({ 0: 0, 50: bytes, 52: 0 })],
-        },
-      ),
-    ).toContain('SUCCESS');
-  });
+    test('RedisWritesLost waits 30 s for the scrapes of the other processes', async () => {
+      const late = { ...losing(0), [switches]: { 0: 0, 5.5: 1 } };
+      expect(await checkAlert('RedisWritesLost', 5.25, {}, { few: [losing(136), late, late] })).toContain(
+        'SUCCESS',
+      );
+      expect(await checkAlert('RedisWritesLost', 5.5, { all: [losing(136)] }, {})).toContain('SUCCESS');
+    });
 
-  test('RedisWritesLost is silent if most running processes that saw a failover measured 0', () => {
-    const started = mapSteps(losing(0), () => ({ 6: 0 }));
-    const stopped = from(6, 'stale', losing(0));
-    const firing = {
-      most: [400, 300, 0].map(losing),
-      half: [400, 0].map(losing),
-      unknown: [400, NaN, NaN].map(losing),
-      started: [losing(400), started, started],
-      stopped: [losing(400), stopped, stopped],
-    };
-    expect(checkAlert('RedisWritesLost', 8, firing, { few: [136, 0, 0].map(losing) })).toContain('SUCCESS');
-  });
+    test('RedisWritesLost fires although a clean failover follows a minute later', async () => {
+      const twice = { [switches]: { 0: 0, 5: 1, 6: 2 }, switchmaster_lost_bytes: { 0: 0, 5: 4000, 6: 0 } };
+      expect(await checkAlert('RedisWritesLost', 5.75, { twice: [twice] }, {})).toContain('SUCCESS');
+    });
 
-  test('RedisWritesLost waits 30 s for the scrapes of the other processes', () => {
-    const late = { ...losing(0), [switches]: { 0: 0, 5.5: 1 } };
-    expect(checkAlert('RedisWritesLost', 5.25, {}, { few: [losing(136), late, late] })).toContain('SUCCESS');
-    expect(checkAlert('RedisWritesLost', 5.5, { all: [losing(136)] }, {})).toContain('SUCCESS');
-  });
+    test('RedisStaleMaster does not fire again when a process restarts', async () => {
+      const witness = { switchmaster_stale_master_seconds: { 0: 0, 1: 20 } };
+      expect(
+        await checkAlert('RedisStaleMaster', 8, {}, { demoted: [witness, from(7, 0, witness)] }),
+      ).toContain('SUCCESS');
+    });
 
-  test('RedisWritesLost fires although a clean failover follows a minute later', () => {
-    const twice = { [switches]: { 0: 0, 5: 1, 6: 2 }, switchmaster_lost_bytes: { 0: 0, 5: 4000, 6: 0 } };
-    expect(checkAlert('RedisWritesLost', 5.75, { twice: [twice] }, {})).toContain('SUCCESS');
-  });
+    async function checkAlert(alert: string, minute: number, firing: Jobs, silent: Jobs): Promise<string> {
+      const input_series = [];
+      for (const [job, instances] of Object.entries({ ...firing, ...silent }))
+        for (const [i, instance] of instances.entries())
+          for (const [series, steps] of await exported(create, instance))
+            input_series.push({
+              series: withLabels(
+                series,
+                `master_name="mymaster",job="${job}",instance="app-${i}:9100",pod="app-${i}"`,
+              ),
+              values: scraped(steps, everySeconds, minute),
+            });
+      const check = {
+        expr: `count by (job) (ALERTS{alertname="${alert}",alertstate="firing"})`,
+        eval_time: `${minute * 60}s`,
+        exp_samples: Object.keys(firing).map((job) => ({ labels: `{job="${job}"}`, value: 1 })),
+      };
+      return runPromtool({ interval: `${everySeconds}s`, input_series, promql_expr_test: [check] });
+    }
+  },
+);
 
-  test('RedisStaleMaster does not fire again when a process restarts', () => {
-    const witness = { switchmaster_stale_master_seconds: { 0: 0, 1: 20 } };
-    expect(checkAlert('RedisStaleMaster', 8, {}, { demoted: [witness, from(7, 0, witness)] })).toContain(
-      'SUCCESS',
-    );
-  });
-
-  function checkAlert(alert: string, minute: number, firing: Jobs, silent: Jobs): string {
-    const input_series = Object.entries({ ...firing, ...silent }).flatMap(([job, instances]) =>
-      instances.flatMap((instance, i) =>
-        Object.entries(instance).map(([name, steps]) => ({
-          series: withLabels(
-            name,
-            `master_name="mymaster",job="${job}",instance="app-${i}:9100",pod="app-${i}"`,
-          ),
-          values: scraped(steps, everySeconds, minute),
-        })),
-      ),
-    );
-    const check = {
-      expr: `count by (job) (ALERTS{alertname="${alert}",alertstate="firing"})`,
-      eval_time: `${minute * 60}s`,
-      exp_samples: Object.keys(firing).map((job) => ({ labels: `{job="${job}"}`, value: 1 })),
-    };
-    return runPromtool({ interval: `${everySeconds}s`, input_series, promql_expr_test: [check] });
-  }
-});
-
-test.runIf(hasPromtool)(
-  'the dashboard agrees with RedisWritesLost, and does not show an unknown loss as 0',
-  () => {
-    const dashboard = readFileSync(new URL('../dashboards/grafana.json', import.meta.url), 'utf8');
-    const query = JSON.parse(/(?<="expr": )".*lost_bytes.*"/.exec(dashboard)?.[0] ?? '') as string;
+test.runIf(hasPromtool).each(Object.entries(exporters))(
+  'from %s, the dashboard agrees with RedisWritesLost, and does not show an unknown loss as 0',
+  async (_, create) => {
+    const query = panels.find(({ title }) => title === 'Lost writes')?.targets[0]?.expr ?? '';
     const processes = [
       { name: 'none', losses: [0, 0] },
       { name: 'unknown', losses: [NaN, 0] },
@@ -153,15 +160,14 @@ test.runIf(hasPromtool)(
       { name: 'known', losses: [0, 0, 0], job: 'other' },
       { name: 'few', losses: [136, 0, 0] },
     ];
-    const input_series = processes.flatMap(({ name, losses, failovers = 1, job = 'app' }, row) =>
-      losses.flatMap((bytes, i) => {
+    const input_series = [];
+    for (const [row, { name, losses, failovers = 1, job = 'app' }] of processes.entries())
+      for (const [i, bytes] of losses.entries()) {
+        const instance = { switchmaster_lost_bytes: { 0: bytes }, [switches]: { 0: failovers } };
         const labels = `master_name="${name}",job="${job}",instance="${row}-${i}"`;
-        return [
-          { series: withLabels('switchmaster_lost_bytes', labels), values: `${bytes}` },
-          { series: withLabels(switches, labels), values: `${failovers}` },
-        ];
-      }),
-    );
+        for (const [series, steps] of await exported(create, instance))
+          input_series.push({ series: withLabels(series, labels), values: `${steps[0]}` });
+      }
     const check = {
       expr: `(${query.replaceAll('$master_name', '.+')}) >= 0`,
       exp_samples: [
@@ -173,6 +179,25 @@ test.runIf(hasPromtool)(
     expect(runPromtool({ interval: '15s', input_series, promql_expr_test: [check] })).toContain('SUCCESS');
   },
 );
+
+/** Passes each value through an export, which can change its name, labels and value. */
+async function exported(create: () => Exporter, instance: Instance): Promise<Map<string, Steps>> {
+  const result = new Map<string, Steps>();
+  for (const [series, steps] of Object.entries(instance)) {
+    const [name = '', label, text = ''] = series.split(/\{|="|"\}/);
+    const type = name.endsWith('_total') ? 'counter' : 'gauge';
+    const labels = label ? { [label]: text } : {};
+    for (const [minute, step] of Object.entries(steps)) {
+      const exporter = create();
+      exporter.backend.observe({ name, type, help: '' }, () => [
+        { labels, value: step === 'stale' ? 0 : step },
+      ]);
+      for (const [key, value] of await exporter.scrape())
+        result.set(key, { ...result.get(key), [minute]: step === 'stale' ? step : value });
+    }
+  }
+  return result;
+}
 
 function mapSteps(instance: Instance, map: (steps: Steps) => Steps): Instance {
   return Object.fromEntries(Object.entries(instance).map(([name, steps]) => [name, map(steps)]));
@@ -189,18 +214,4 @@ function scraped(steps: Steps, everySeconds: number, minutes: number): string {
   return times
     .map((minute) => Object.entries(steps).findLast(([since]) => Number(since) <= minute)?.[1] ?? 'stale')
     .join(' ');
-}
-
-function withLabels(series: string, targetLabels: string): string {
-  const [metric, labels = ''] = series.split(/[{}]/);
-  return `${metric}{${[targetLabels, labels].filter(Boolean).join(',')}}`;
-}
-
-function runPromtool(group: object): string {
-  const folder = mkdtempSync(join(tmpdir(), 'switchmaster-alerts-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const file = join(folder, 'tests.yaml');
-  writeFileSync(file, JSON.stringify({ rule_files: [rules], evaluation_interval, tests: [group] }));
-  const { stdout, stderr } = spawnSync(promtool, ['test', 'rules', file], { encoding: 'utf8' });
-  return `${stdout}${stderr}`;
 }

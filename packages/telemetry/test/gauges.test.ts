@@ -1,10 +1,11 @@
-import { EventEmitter } from 'node:events';
-import { createResolver, type Resolver } from '@switchmaster/core';
+import { createResolver } from '@switchmaster/core';
 import { loopback } from '@switchmaster/test-support/loopbacks';
 import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
 import { registerMetrics } from '../src/prometheus/index.ts';
+import { exporters } from './exporters.ts';
+import { createFakeResolver } from './fake-resolver.ts';
 import { scrape } from './readers.ts';
 
 test('`switchmaster_master` is 0 while the sentinels still report a dead master', async () => {
@@ -28,16 +29,37 @@ test('`switchmaster_master` is 0 while the sentinels still report a dead master'
 });
 
 test('`switchmaster_held_commands` keeps its value if the new master then waits for a replica', async () => {
-  const events = new EventEmitter();
-  const resolver = { name: 'mymaster', topology: { name: 'mymaster' }, on: events.on.bind(events) };
+  const { resolver, emit } = createFakeResolver();
   const registry = new Registry();
-  registerMetrics(resolver as unknown as Resolver, registry);
+  registerMetrics(resolver, registry);
   const held = (): Promise<unknown> => scrape(registry, 'switchmaster_held_commands', 'master_name');
 
-  events.emit('hold', { reason: 'failover' });
-  events.emit('resume', { commands: 21, bytes: 441 });
-  events.emit('hold', { reason: 'few-replicas' });
+  emit('hold', { reason: 'failover' });
+  emit('resume', { commands: 21, bytes: 441 });
+  emit('hold', { reason: 'few-replicas' });
   expect(await held()).toEqual({ mymaster: 21 });
-  events.emit('hold', { reason: 'failover' });
+  emit('hold', { reason: 'failover' });
   expect(await held()).toEqual({ mymaster: NaN });
+});
+
+test.each(Object.entries(exporters))(
+  '%s counts an event once, until the last registration stops',
+  async (_, create) => {
+    const [{ resolver, emit }, exporter] = [createFakeResolver(), create()];
+    const [stopFirst, stopSecond] = [exporter.report(resolver), exporter.report(resolver)];
+    const counts = [];
+    for (const stop of [stopFirst, stopFirst, stopSecond, () => {}]) {
+      emit('switch', { reason: 'undone', phases: {} });
+      counts.push([...(await exporter.scrape())].find(([series]) => series.includes('undone'))?.[1]);
+      stop();
+    }
+    expect(counts).toEqual([1, 2, 3, 3]);
+  },
+);
+
+test('OpenTelemetry gets -1 for an unknown loss, because not every exporter can send NaN', async () => {
+  const [{ resolver, emit }, exporter] = [createFakeResolver(), exporters.OpenTelemetry()];
+  exporter.report(resolver);
+  emit('loss', { from: { host: 'a', port: 1 }, to: { host: 'b', port: 1 }, bytes: undefined });
+  expect([...(await exporter.scrape())].find(([series]) => series.includes('lost_bytes'))?.[1]).toBe(-1);
 });

@@ -1,6 +1,5 @@
 import type { Resolver } from '@switchmaster/core';
-import { isRestart } from '../restart.ts';
-import type { Registry } from './registry.ts';
+import { isRestart } from './restart.ts';
 
 /** Statistics of a master's last failover. `NaN` means unknown. */
 export interface FailoverStats {
@@ -8,22 +7,6 @@ export interface FailoverStats {
   lostBytes: number;
   heldCommands?: number;
   heldBytes?: number;
-}
-
-const statsKey: unique symbol = Symbol.for('switchmaster.failover-stats') as never;
-
-/**
- * Returns the statistics for a master name. All resolvers of that name share them, so that a resolver
- * registered after a failover does not reset the failover's results to zero.
- */
-export function failoverStatsOf(
-  registry: Registry & { [statsKey]?: Map<string, FailoverStats> },
-  masterName: string,
-): FailoverStats {
-  const byName = (registry[statsKey] ??= new Map<string, FailoverStats>());
-  const stats = byName.get(masterName) ?? { staleSeconds: 0, lostBytes: 0 };
-  byName.set(masterName, stats);
-  return stats;
 }
 
 /** Updates `stats` from the resolver's events until the returned function is called. */

@@ -1,15 +1,11 @@
-import type { TopologySnapshot } from '@switchmaster/core';
+import { formatAddress, type TopologySnapshot } from '@switchmaster/core';
+import type { Definition, Labels, Sample } from './backend.ts';
 import type { FailoverStats } from './failover-stats.ts';
-import type { Labels } from './registry.ts';
 
 /** A gauge, and how to compute its values for one master. */
-export interface GaugeDefinition {
-  readonly name: string;
-  readonly help: string;
-  /** Whether the gauge also has the label `master_address`. */
+export interface Gauge extends Definition {
+  /** Whether the gauge has the label `master_address`. */
   readonly hasAddress?: boolean;
-  /** How an `AggregatorRegistry` combines the values of cluster workers. */
-  readonly aggregator: 'max' | 'sum';
   readonly values: (
     topology: TopologySnapshot,
     stats: FailoverStats,
@@ -19,7 +15,7 @@ export interface GaugeDefinition {
 const phases = ['discovering', 'following', 'holding', 'provisional', 'closed'] as const;
 const sentinelStates = ['connected', 'connecting', 'lost'] as const;
 
-export const gauges: readonly GaugeDefinition[] = [
+export const gauges: readonly Gauge[] = [
   {
     name: 'switchmaster_master',
     help: '1 if the resolver has a master whose role is verified, otherwise 0.',
@@ -91,3 +87,15 @@ export const gauges: readonly GaugeDefinition[] = [
     values: (_, { heldBytes }) => [[{}, heldBytes]],
   },
 ];
+
+export function readGauge(
+  { hasAddress, values }: Gauge,
+  topology: TopologySnapshot,
+  stats: FailoverStats,
+): Sample[] {
+  const { name, master } = topology;
+  const address = hasAddress ? { master_address: master ? formatAddress(master) : '' } : {};
+  return values(topology, stats).flatMap(([labels, value]) =>
+    value === undefined ? [] : [{ labels: { master_name: name, ...address, ...labels }, value }],
+  );
+}

@@ -34,14 +34,3 @@ function isCacheStore(value: unknown): value is CacheStore {
 }
 
 export type CacheStats = CacheStore['stats'];
-
-export const breakerStates: readonly string[] = ['closed', 'open', 'recovering'];
-
-export const cacheDescriptions = {
-  hits: 'Number of cache reads that found a value.',
-  misses: 'Number of cache reads that found no value.',
-  failures: 'Number of cache commands that timed out or were rejected.',
-  pending: 'Keys and patterns that the cache store still has to delete.',
-  breaker:
-    "1 for the current state of the cache store's circuit breaker, 0 for the other states. `closed` is healthy.",
-} as const;
