@@ -119,13 +119,25 @@ test('the throttler counts requests across applications', async () => {
   expect(Number(responses.at(-1)?.headers.get('retry-after'))).toSatisfy((s: number) => s > 0 && s <= 60);
 });
 
-/** Starts the throttler on its own deployment. Returns a function that sends a request, and returns its status. */
-async function startThrottler({ sentinels }: Pick<Cluster, 'sentinels'>): Promise<() => Promise<number>> {
+/** Loads the module `name` from an example, with a connection to these sentinels that waits only briefly. */
+async function moduleOn(
+  { sentinels }: Pick<Cluster, 'sentinels'>,
+  snippet: string,
+  name: string,
+): Promise<Type> {
   const options = `sentinels: ${JSON.stringify(sentinels)}, logger: false, startupTimeoutMs: 500, shutdownTimeoutMs: 100, shutdownOutageMs: 100,`;
-  const root = await run(rootModule, 'export { AppModule };', (code) =>
-    code.replace(/sentinels: .*/, options),
+  const { exports } = await run(snippet, `export { ${name} };`, (code) =>
+    code.replace('logger: false,', '').replace(/sentinels: .*/, options),
   );
-  const imports = [root.exports['AppModule'] as Type, await moduleOf('ThrottlerModule', 'RateLimitModule')];
+  return exports[name] as Type;
+}
+
+/** Starts the throttler on its own deployment. Returns a function that sends a request, and returns its status. */
+async function startThrottler(own: Pick<Cluster, 'sentinels'>): Promise<() => Promise<number>> {
+  const imports = [
+    await moduleOn(own, rootModule, 'AppModule'),
+    await moduleOn(own, 'ThrottlerModule', 'RateLimitModule'),
+  ];
   const url = await (await listen({ imports, controllers: [Hello] })).getUrl();
   return async () => (await fetch(url)).status;
 }
@@ -198,7 +210,7 @@ test('the socket.io adapter delivers events between applications', async () => {
   });
 });
 
-test('with @SkipThrottle(), the metrics have no limit, and are served in an outage', async () => {
+test('with @SkipThrottle(), the metrics have no limit, omit the limiter, and are served in an outage', async () => {
   await using own = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 60_000 });
   vi.stubEnv('REDIS_SENTINELS', own.sentinels.map(({ host, port }) => `${host}:${port}`).join());
   vi.stubEnv('REDIS_SENTINEL_NAME', own.name);
@@ -207,12 +219,20 @@ test('with @SkipThrottle(), the metrics have no limit, and are served in an outa
     code.replace('...optionsFromEnv(),', '$& shutdownTimeoutMs: 100, shutdownOutageMs: 100,'),
   );
   SkipThrottle()(StatusController);
-  const app = await listen({ imports: [AppModule, await moduleOf('ThrottlerModule', 'RateLimitModule')] });
-  const scrape = async (): Promise<number> => (await fetch(`${await app.getUrl()}/metrics`)).status;
+  const imports = [AppModule, await moduleOn(own, 'ThrottlerModule', 'RateLimitModule')];
+  const url = await (await listen({ imports, controllers: [Hello] })).getUrl();
+  const scrape = (): Promise<Response> => fetch(`${url}/metrics`);
+  for (let i = 0; i < 11; i++) expect((await scrape()).status).toBe(200);
 
-  for (let i = 0; i < 11; i++) expect(await scrape()).toBe(200);
-  await own.kill(await own.master());
-  expect(await scrape()).toBe(200);
+  const master = await own.master();
+  await eventually(async () => expect((await fetch(url)).status).toBe(429));
+  await master.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+  expect((await fetch(url)).status).toBe(200);
+  expect(await (await scrape()).text()).toMatch(/^switchmaster_rejected_commands_total.*IN_DOUBT"\} 0$/m);
+  await master.command('CLIENT', 'UNPAUSE');
+
+  await own.kill(master);
+  expect((await scrape()).status).toBe(200);
 });
 
 test('an invalid option of the module fails the startup, but one of the client library does not', async () => {
