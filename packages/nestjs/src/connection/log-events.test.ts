@@ -22,8 +22,8 @@ test('a loss is logged as it was measured', () => {
 });
 
 test.each([
-  [{ downAt: 0, heldAt: 5000, movedAt: 6000 }, ' The old master has been down for 6000 ms.'],
-  [{ downAt: 0, movedAt: 6000 }, ' The old master has been down for 6000 ms.'],
+  [{ downAt: 0, heldAt: 5000, movedAt: 6000 }, ' The old master has been down for at least 6000 ms.'],
+  [{ downAt: 0, movedAt: 6000 }, ' The old master has been down for at least 6000 ms.'],
   [{ heldAt: 0, downAt: 500, movedAt: 1000 }, ' Commands were held for 1000 ms.'],
   [{ heldAt: 0, movedAt: 1000 }, ' Commands were held for 1000 ms.'],
   [{ movedAt: 1000 }, ''],

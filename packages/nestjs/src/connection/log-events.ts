@@ -100,13 +100,16 @@ function formatSwitch({ name, from, to, reason, phases }: SwitchEvent): string {
   return `${name}: the master changed from ${formatAddress(from)} to ${formatAddress(to)}: ${cause}.${formatDowntime(phases)}`;
 }
 
-/** Counts from the earlier phase. After a crash, commands wait for seconds before the hold begins. */
+/**
+ * Counts from the earlier phase, because after a crash, commands wait for seconds before the hold begins. A hang is
+ * noticed only when a poll times out, so `downAt` can be late.
+ */
 function formatDowntime({ downAt = Infinity, heldAt = Infinity, movedAt }: FailoverPhases): string {
   const since = Math.min(downAt, heldAt);
   if (movedAt === undefined || since === Infinity) return '';
   const ms = Math.round(movedAt - since);
   return since === downAt
-    ? ` The old master has been down for ${ms} ms.`
+    ? ` The old master has been down for at least ${ms} ms.`
     : ` Commands were held for ${ms} ms.`;
 }
 
