@@ -62,9 +62,9 @@ export async function horizontalOverflow(page: Page): Promise<number> {
   return await page.evaluate<number>('document.documentElement.scrollWidth - window.innerWidth');
 }
 
-/** By how many pixels the table of the lanes is wider than the content of its card. */
-export async function tableOverflow(page: Page): Promise<number> {
-  return await page.locator('#lanes').evaluate((host: { scrollWidth: number; clientWidth: number }) => {
+/** By how many pixels a table is wider than the content of its card. */
+export async function tableOverflow(page: Page, id: 'lanes' | 'verdict'): Promise<number> {
+  return await page.locator(`#${id}`).evaluate((host: { scrollWidth: number; clientWidth: number }) => {
     return host.scrollWidth - host.clientWidth;
   });
 }

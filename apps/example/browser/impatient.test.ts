@@ -40,7 +40,7 @@ test('a double-click stops one sentinel', async () => {
   await startSentinels();
 });
 
-test('overlapping faults have one result, with the losses of a lane that was switched off meanwhile', async () => {
+test('overlapping faults have one result, which leaves out a lane that was switched off meanwhile', async () => {
   const old = await dashboard.master();
   await dashboard.doubleClick('failover');
   await dashboard.masterAfter(old);
@@ -49,10 +49,13 @@ test('overlapping faults have one result, with the losses of a lane that was swi
   await eventually(async () => expect((await post('faults/stop-sentinel')).status).toBe(200), wait);
   expect(await dashboard.verdict()).toMatch(/^Planned failover \+ Stop a sentinel: .* The new master is/);
   expect(await page.locator('.buttons + .note').innerText()).not.toContain('in progress');
-  const { card, table } = await dashboard.numbers('ioredis-sentinel', 'ioredis alone');
-  expect(card).toEqual(table);
-  expect(card[0]).toMatch(/^[1-9]/);
-  expect(await plottedLosses()).toBe(`${card[0]} lost`);
+  expect(await dashboard.account()).toContain('left out: ioredis alone (which lost writes).');
+  expect(await page.locator('#verdict table').innerText()).not.toContain('ioredis alone');
+  const cells = page.locator('[data-lane=ioredis-sentinel]');
+  expect(await cells.locator('[data-key=longestGapMs]').innerText()).toBe('–');
+  const lost = await cells.locator('[data-key=lost]').innerText();
+  expect(lost).toMatch(/^[1-9]/);
+  expect(await plottedLosses()).toBe(`${lost} lost`);
   await startSentinels();
 });
 
@@ -63,8 +66,8 @@ test('with all lanes off, a failover has a result, and no lane keeps its previou
     for (const { name } of lanes) await post(`lanes/${name}`, { enabled: true });
   });
   await dashboard.press('failover');
-  await page.getByText('Planned failover: no switchmaster lane was running').waitFor();
-  expect(new Set(await page.locator('[data-key=lost]').allInnerTexts())).toEqual(new Set(['0']));
+  await page.getByText('Planned failover: no switchmaster lane ran throughout').waitFor();
+  expect(new Set(await page.locator('[data-key=lost]').allInnerTexts())).toEqual(new Set(['–']));
 });
 
 test('a reloaded page plots the losses of more than a minute ago', async () => {
@@ -109,7 +112,7 @@ test('the card says that a dead master cannot be replaced without a majority of 
     await page.locator('[data-sentinel][data-state=dead]').nth(stopped).waitFor();
   }
   const headline = 'Kill the master + Stop a sentinel (2 times): no failover is possible without a majority';
-  await page.getByText(headline).waitFor();
+  await page.getByText(`Isolate the master (earlier) + ${headline}`).waitFor();
   expect(await dashboard.account()).not.toContain('Clients keep writing');
 });
 

@@ -45,8 +45,7 @@ test.each<Partial<Snapshot> & { text: string }>([
     verdict: final({ oldMaster: 'b', moves: 2 }),
     text: 'b is the master again. The sentinels failed over 2 times. On a busy machine',
   },
-  { verdict: final(), topology: topologyOf('a'), text: 'A later failover has made a the master.' },
-  { verdict: final({ lanes: [] }), text: 'Kill: no switchmaster lane was running.' },
+  { verdict: final({ lanes: [] }), text: 'Kill: no switchmaster lane ran throughout.' },
   { verdict: final({ refusal }), text: 'The new master is b. Failover was not possible: No replica.' },
   {
     verdict: { state: 'refused', incident: incident({ refusal }) },
@@ -102,10 +101,12 @@ test('the verdict compares each baseline with the switchmaster lane of the same 
     laneState({ name: 'nestjs' }, { lost: 4, longestGapMs: 1400 }),
     laneState({ name: 'cache-manager' }),
     laneState({ name: 'bullmq' }, { longestGapMs: 1600 }),
-    laneState({ ...baseline('ioredis'), enabled: false }, { lost: 5, hung: 7, longestGapMs: 3900 }),
+    laneState(baseline('ioredis'), { lost: 5, hung: 7, longestGapMs: 3900 }),
     laneState({ ...baseline('node-redis'), ratePerSecond: 200 }, { lost: 6, longestGapMs: 4100 }),
   ];
-  const verdict = final({ lanes: lanes.map(({ name }) => name) });
+  const verdict = final({
+    lanes: lanes.map(({ name, ratePerSecond }) => ({ name, rates: [ratePerSecond] })),
+  });
   const { tone, headline, rows = [] } = describeVerdict(modelOf({ verdict, lanes }));
   expect([tone, headline]).toEqual([
     'bad',
@@ -115,7 +116,7 @@ test('the verdict compares each baseline with the switchmaster lane of the same 
     rows.map(({ label, totals }) => [label, totals.lost, totals.failed, totals.hung, totals.longestGapMs]),
   ).toEqual([
     ['ioredis with switchmaster', 2, 0, 0, 1400],
-    ['ioredis alone (now off)', 5, 0, 7, 3900],
+    ['ioredis alone', 5, 0, 7, 3900],
     ['node-redis with switchmaster at 100/s', 3, 1, 0, 1500],
     ['node-redis alone at 200/s', 6, 0, 0, 4100],
     ['nestjs with switchmaster', 4, 0, 0, 1400],
@@ -248,11 +249,12 @@ function account(...samples: readonly Sample[]): AccountMessage {
 function incident(overrides: Partial<Incident>): Incident {
   return {
     faults: [kill],
+    earlierFaults: [],
     begunAt: 0,
     oldMaster: 'a',
     moves: 0,
     stalled: false,
-    lanes: ['ioredis'],
+    lanes: [{ name: 'ioredis', rates: [100] }],
     ...overrides,
   };
 }
@@ -262,7 +264,7 @@ function failingOver(clients: ClientsState, overrides: Partial<Incident> = {}): 
 }
 
 function final(overrides: Partial<Incident> = {}): Verdict {
-  return { state: 'final', master: 'b', incident: incident(overrides) };
+  return { state: 'final', master: 'b', settledAt: 0, incident: incident(overrides) };
 }
 
 function phase(name: Phase, at: number): PhaseMessage {

@@ -56,7 +56,9 @@ test('the page explains the product, the diagram, the phases and each column', a
   expect(await page.locator('#topology + .caption').innerText()).toContain(
     'A stale master has been replaced',
   );
-  expect(await page.locator('.caption:has(+ #plots)').innerText()).toMatch(/gray band.* red band/);
+  expect(await page.locator('.caption:has(+ #plots)').innerText()).toMatch(
+    /gray band.* red band.* visible time range/,
+  );
   expect(await page.locator('#phases figcaption').innerText()).toContain('Phases of the failover');
   expect(await page.locator('#phases small:visible').count()).toBe(7);
   const [, ...headings] = await page.locator('#lanes thead th').allInnerTexts();
@@ -154,17 +156,34 @@ test('a master that is unfrozen before a failover has not changed', async () => 
   expect(await dashboard.master()).toBe(old);
 });
 
-test('with a result, the table fits its card at every width', async () => {
+test('with a result, the tables fit their cards at every width', async () => {
   const { page } = session;
   onTestFinished(() => page.setViewportSize(desktop.viewport));
   await dashboard.verdict();
-  for (const width of [1280, 1152, 1024, 981, 900, 768]) {
+  for (const width of [1280, 1152, 1024, 981, 900, 768, 390, 320]) {
     await page.setViewportSize({ width, height: 800 });
     // The plots are resized in the next frame.
     await eventually(async () => {
-      const overflow = { page: await horizontalOverflow(page), table: await tableOverflow(page) };
-      expect({ width, ...overflow }).toEqual({ width, page: 0, table: 0 });
+      expect({
+        width,
+        page: await horizontalOverflow(page),
+        lanes: await tableOverflow(page, 'lanes'),
+        verdict: await tableOverflow(page, 'verdict'),
+      }).toEqual({ width, page: 0, lanes: 0, verdict: 0 });
     }, wait);
+  }
+});
+
+test('after “Skip to the faults”, the buttons and the result are both in view', async () => {
+  const viewport = { width: 1280, height: 800 };
+  const { page } = await openPage(browser, example.url, { ...desktop, viewport });
+  onTestFinished(() => page.close());
+  await page.locator('.skip').press('Enter');
+  await page.locator('#faults:focus').waitFor();
+  for (const card of ['#buttons', '#verdict']) {
+    const { y = -1, height = 0 } = (await page.locator(card).boundingBox()) ?? {};
+    expect(y).toBeGreaterThanOrEqual(0);
+    expect(y + height).toBeLessThanOrEqual(viewport.height);
   }
 });
 

@@ -1,65 +1,9 @@
-import type { LaneName, LaneState, Totals } from '../src/page/messages.ts';
+import type { LaneName, LaneState, Verdict } from '../src/page/messages.ts';
 import type { Model } from './model.ts';
 import { setLane } from './api.ts';
 import { type Attributes, html, setText } from './dom.ts';
-import { formatCount, formatDowntime, formatFailure } from './format.ts';
-
-export type Period = 'sinceFault' | 'totals';
-
-/** The numeric columns. */
-const columns: readonly {
-  key: keyof Totals;
-  heading: string;
-  meaning: string;
-  /** `isVerifying`: the last fault has no result yet. */
-  format(totals: Totals, isVerifying: boolean): string;
-  bad(totals: Totals): boolean;
-}[] = [
-  {
-    key: 'acknowledged',
-    heading: 'Acknowledged',
-    meaning: 'The client reported success.',
-    format: (totals) => formatCount(totals.acknowledged),
-    bad: () => false,
-  },
-  {
-    key: 'unverified',
-    heading: 'Unverified',
-    meaning: 'Acknowledged, but not yet looked up on the master.',
-    format: (totals) => formatCount(totals.unverified),
-    bad: () => false,
-  },
-  {
-    key: 'lost',
-    heading: 'Lost',
-    meaning:
-      'Acknowledged, but missing on the master. For the cache: an outdated read, or a set() that a planned failover has dropped.',
-    format: ({ lost }, isVerifying) => (isVerifying && lost === 0 ? 'pending' : formatCount(lost)),
-    bad: (totals) => totals.lost > 0,
-  },
-  {
-    key: 'failed',
-    heading: 'Failed',
-    meaning: 'The client reported an error. The write may or may not have run.',
-    format: (totals) => formatCount(totals.failed),
-    bad: (totals) => totals.failed > 0,
-  },
-  {
-    key: 'hung',
-    heading: 'Hung',
-    meaning: 'No reply for more than five seconds.',
-    format: (totals) => formatCount(totals.hung),
-    bad: (totals) => totals.hung > 0,
-  },
-  {
-    key: 'longestGapMs',
-    heading: 'Downtime',
-    meaning: 'The longest time without an acknowledged write. Lost writes do not count.',
-    // Until its losses are known, a client that writes to the old master seems to have the least downtime.
-    format: ({ longestGapMs }, isVerifying) => (isVerifying ? 'pending' : formatDowntime(longestGapMs)),
-    bad: () => false,
-  },
-];
+import { formatFailure } from './format.ts';
+import { cellText, columns, type Period } from './lane-columns.ts';
 
 /**
  * The table of lanes (a lane is one client under constant load), with an on/off switch, a rate input and the
@@ -72,9 +16,7 @@ export function lanesView(host: HTMLElement): {
   const rows: Map<LaneName, ReturnType<typeof laneRow>> = new Map();
   const note = html('p', { class: 'note', role: 'status' });
   let period: Period = 'sinceFault';
-  let shown: readonly LaneState[] = [];
-  /** The lanes whose result is not known yet. */
-  let verifying: readonly LaneName[] = [];
+  let shown: Model | undefined;
 
   const request = async (lane: LaneName, change: Parameters<typeof setLane>[1]) => {
     setText(note, '');
@@ -96,15 +38,14 @@ export function lanesView(host: HTMLElement): {
   };
 
   const update = () => {
-    for (const lane of shown) rows.get(lane.name)?.update(lane, lane[period], verifying.includes(lane.name));
+    if (!shown) return;
+    for (const lane of shown.lanes) rows.get(lane.name)?.update(lane, period, shown.verdict);
   };
 
   return {
-    render({ lanes, verdict }, connected) {
-      if (rows.size === 0) build(lanes);
-      shown = lanes;
-      const isOpen = verdict.state === 'failing-over' || verdict.state === 'checking';
-      verifying = isOpen ? verdict.incident.lanes : [];
+    render(model, connected) {
+      if (rows.size === 0) build(model.lanes);
+      shown = model;
       update();
       for (const lane of rows.values()) lane.enable(connected);
     },
@@ -175,7 +116,8 @@ function laneRow(
 
   return {
     element,
-    update({ enabled, ratePerSecond }: LaneState, totals: Totals, isVerifying: boolean) {
+    update(lane: LaneState, period: Period, verdict: Verdict) {
+      const { enabled, ratePerSecond, [period]: totals } = lane;
       toggle.checked = enabled;
       element.classList.toggle('off', !enabled);
       setText(failure, formatFailure(totals));
@@ -184,8 +126,8 @@ function laneRow(
       columns.forEach((column, i) => {
         const box = cells[i];
         if (!box) return;
-        setText(box, column.format(totals, isVerifying));
-        box.classList.toggle('bad', column.bad(totals));
+        setText(box, cellText(column, lane, period, verdict));
+        box.classList.toggle('bad', column.isProblem === true && totals[column.key] > 0);
       });
     },
     enable(connected: boolean) {

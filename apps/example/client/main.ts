@@ -1,7 +1,8 @@
 import { connect, showConnection } from './connection.ts';
 import { byId } from './dom.ts';
 import { faultsView } from './faults-view.ts';
-import { lanesView, type Period } from './lanes-view.ts';
+import type { Period } from './lane-columns.ts';
+import { lanesView } from './lanes-view.ts';
 import { logView } from './log-view.ts';
 import { applyMessage, createModel, type Model } from './model.ts';
 import { phasesView } from './phases-view.ts';

@@ -1,3 +1,4 @@
+import { includes } from '../src/account/incident.ts';
 import type { Model } from './model.ts';
 
 const windowMs = 30_000;
@@ -7,8 +8,11 @@ const windowMs = 30_000;
  * in the application, so its stalls delay replication and look like crashes to the sentinels.
  */
 export function overloadOf({ at, samples, topology, verdict }: Model): string | undefined {
-  if (verdict.state === 'idle' && topology.configEpoch > 0)
-    return 'The sentinels have started a failover, although no fault was injected.';
+  const isUnexpected =
+    verdict.state === 'idle'
+      ? topology.configEpoch > 0
+      : includes(verdict.incident.faults, 'unexpected-failover');
+  if (isUnexpected) return 'The sentinels have started a failover, although no fault was injected.';
   const hasStalled =
     verdict.state === 'idle'
       ? samples.some((one) => one.stalled && one.at >= at - windowMs)

@@ -1,5 +1,6 @@
-import type { LaneState, Totals } from '../src/page/messages.ts';
+import type { Totals } from '../src/page/messages.ts';
 import { formatCount } from './format.ts';
+import { nameOf, type ResultLane } from './result-lanes.ts';
 
 /** A row of the result card. */
 export interface Row {
@@ -8,38 +9,39 @@ export interface Row {
 }
 
 /** Each baseline below the switchmaster lane of its library, and then the other lanes. */
-export function rowsOf(lanes: readonly LaneState[]): Row[] {
+export function rowsOf(lanes: readonly ResultLane[]): Row[] {
   const ours = lanes.filter((lane) => lane.ours);
   const baselines = lanes.filter((lane) => !lane.ours);
   const unpaired = ours.filter(({ name }) => !baselines.some(({ baselineFor }) => baselineFor === name));
-  return [...baselines.flatMap((baseline) => compare(baseline, ours)), ...unpairedRows(unpaired)];
+  const rows = [
+    ...baselines.flatMap((baseline) => compare(baseline, ours)),
+    ...unpaired.filter(hasProblem).map((lane) => rowOf(lane)),
+  ];
+  // The lanes without a problem share the row of the one with the longest downtime.
+  const [slowest] = unpaired
+    .filter((lane) => !hasProblem(lane))
+    .toSorted((a, b) => b.totals.longestGapMs - a.totals.longestGapMs);
+  const label = `${rows.length > 0 ? 'other ' : ''}switchmaster lanes, at most`;
+  return slowest ? [...rows, { label, totals: slowest.totals }] : rows;
 }
 
-export function nameOf({ ours, name, title }: LaneState): string {
-  return ours ? `${name} with switchmaster` : title;
+/** The same library with and without switchmaster. The rates are shown unless there was only one. */
+function compare(baseline: ResultLane, ours: readonly ResultLane[]): Row[] {
+  const pair = [...ours.filter(({ name }) => name === baseline.baselineFor), baseline];
+  const isSameRate = new Set(pair.flatMap(({ rates }) => rates)).size === 1;
+  return pair.map((lane) => rowOf(lane, isSameRate ? '' : ` at ${formatRates(lane.rates)}`));
 }
 
-/** The same library with and without switchmaster. The rates are shown if they differ. */
-function compare(baseline: LaneState, ours: readonly LaneState[]): Row[] {
-  const lane = ours.find(({ name }) => name === baseline.baselineFor);
-  if (!lane) return [rowOf(baseline)];
-  const isSameRate = lane.ratePerSecond === baseline.ratePerSecond;
-  return [lane, baseline].map((each) =>
-    rowOf(each, isSameRate ? '' : ` at ${formatCount(each.ratePerSecond)}/s`),
-  );
+/** `100/s`, or `5 to 100/s`. */
+function formatRates(rates: readonly number[]): string {
+  const bounds = new Set([Math.min(...rates), Math.max(...rates)]);
+  return `${[...bounds].map(formatCount).join(' to ')}/s`;
 }
 
-/** One row for each lane that had a problem. The others share the row of the one with the longest downtime. */
-function unpairedRows(lanes: readonly LaneState[]): Row[] {
-  const hasProblem = ({ sinceFault: { lost, failed, hung } }: LaneState): boolean => lost + failed + hung > 0;
-  const healthy = lanes.filter((lane) => !hasProblem(lane));
-  const [slowest] = healthy.toSorted((a, b) => b.sinceFault.longestGapMs - a.sinceFault.longestGapMs);
-  const rows = lanes.filter(hasProblem).map((lane) => rowOf(lane));
-  return slowest
-    ? [...rows, { label: 'other switchmaster lanes, at most', totals: slowest.sinceFault }]
-    : rows;
+function hasProblem({ totals: { lost, failed, hung } }: ResultLane): boolean {
+  return lost + failed + hung > 0;
 }
 
-function rowOf(lane: LaneState, rate = ''): Row {
-  return { label: `${nameOf(lane)}${rate}${lane.enabled ? '' : ' (now off)'}`, totals: lane.sinceFault };
+function rowOf(lane: ResultLane, rate = ''): Row {
+  return { label: `${nameOf(lane)}${rate}`, totals: lane.totals };
 }

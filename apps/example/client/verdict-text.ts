@@ -1,10 +1,11 @@
-import { hasCrash, targetsMaster } from '../src/account/incident.ts';
+import { hasCrash, hasStaleMaster, includes, targetsMaster } from '../src/account/incident.ts';
 import { hasMajority } from '../src/cluster/fault-plan.ts';
-import type { ClientsState, Incident, LaneState, Verdict } from '../src/page/messages.ts';
+import type { Cause, ClientsState, Incident, Verdict } from '../src/page/messages.ts';
 import { formatDuration, shortAddress } from './format.ts';
 import type { Model } from './model.ts';
 import { overloadOf } from './overload.ts';
-import { nameOf, type Row, rowsOf } from './verdict-rows.ts';
+import { nameOf, type ResultLane, resultLanes } from './result-lanes.ts';
+import { type Row, rowsOf } from './verdict-rows.ts';
 
 /** The result of the last incident. Only the rows have running counts, so that screen readers can announce the rest. */
 export interface VerdictText {
@@ -81,50 +82,61 @@ function pendingText(incident: Incident, clients: ClientsState): VerdictText {
 }
 
 function finalText({ incident, master }: Extract<Verdict, { state: 'final' }>, model: Model): VerdictText {
-  const lanes = model.lanes.filter(({ name }) => incident.lanes.includes(name));
+  const { compared, leftOut } = resultLanes(incident, model.lanes);
+  // The headline must not deny a loss, even that of a lane that is left out.
+  const lanes = [...compared, ...leftOut.filter(hasLost)];
   const ours = lanes.filter((lane) => lane.ours);
-  const current = model.topology.master ?? master;
-  const later = `A later failover has made ${shortAddress(current)} the master. The numbers include it.`;
   return {
     tone: toneOf(ours),
     headline: `${titleOf(incident)}: ${summarize(ours)}. ${outcomeOf(incident, master)}`,
-    details: [
-      ...(current === master ? [] : [later]),
-      ...notesOn(incident, model),
-      ...explain(incident, lanes),
-    ],
-    rows: rowsOf(lanes),
+    details: [...notesOn(incident, model), ...explain(incident, lanes), ...noteOnLeftOut(leftOut)],
+    rows: rowsOf(compared),
   };
 }
 
-function toneOf(ours: readonly LaneState[]): VerdictText['tone'] {
+function toneOf(ours: readonly ResultLane[]): VerdictText['tone'] {
   if (ours.length === 0) return 'calm';
-  return ours.every(({ sinceFault: { lost, hung } }) => lost + hung === 0) ? 'good' : 'bad';
+  return ours.every(({ totals: { lost, hung } }) => lost + hung === 0) ? 'good' : 'bad';
 }
 
-/** `Kill the master + Stop a sentinel (2 times)`. */
-function titleOf({ faults }: Incident): string {
-  return faults.map(({ title, count }) => (count > 1 ? `${title} (${count} times)` : title)).join(' + ');
+/** `Isolate the master (earlier) + Stop a sentinel (2 times)`. */
+function titleOf({ earlierFaults, faults }: Incident): string {
+  return [
+    ...earlierFaults.map((fault) => labelOf(fault, 'earlier')),
+    ...faults.map((fault) => labelOf(fault)),
+  ].join(' + ');
+}
+
+function labelOf({ title, count }: Cause, ...remarks: readonly string[]): string {
+  const all = count > 1 ? [`${count} times`, ...remarks] : remarks;
+  return all.length > 0 ? `${title} (${all.join(', ')})` : title;
 }
 
 /** Counts the lanes that lost writes, because a total of their writes could not be compared with one baseline. */
-function summarize(ours: readonly LaneState[]): string {
-  if (ours.length === 0) return 'no switchmaster lane was running';
+function summarize(ours: readonly ResultLane[]): string {
+  if (ours.length === 0) return 'no switchmaster lane ran throughout';
   const losing = ours.filter(hasLost).length;
   if (losing === 0) return 'no writes lost with switchmaster';
   return `${losing} of ${ours.length} switchmaster lanes lost writes`;
 }
 
-function outcomeOf({ oldMaster, moves }: Incident, master: string): string {
-  if (master !== oldMaster) return `The new master is ${shortAddress(master)}.`;
-  return moves > 0 ? `${shortAddress(master)} is the master again.` : 'The master has not changed.';
+function outcomeOf(incident: Incident, master: string): string {
+  if (master !== incident.oldMaster) return `The new master is ${shortAddress(master)}.`;
+  if (incident.moves > 0) return `${shortAddress(master)} is the master again.`;
+  return hasStaleMaster(incident) ? 'The former master is now a replica.' : 'The master has not changed.';
 }
 
 /** What has happened besides the faults in the headline. */
-function notesOn({ faults, moves, refusal }: Incident, { topology, verdict }: Model): string[] {
+function notesOn(
+  { faults, earlierFaults, moves, refusal }: Incident,
+  { topology, verdict }: Model,
+): string[] {
   const expected = faults.reduce((sum, { name, count }) => sum + (targetsMaster(name) ? count : 0), 0);
   const isInHeadline = 'clients' in verdict && verdict.clients === 'no-majority';
+  const earlier = earlierFaults.map(({ title }) => `“${title}”`);
   return [
+    earlier.length > 0 &&
+      `The numbers include the effects of ${list.format(earlier)}, which had not been repaired.`,
     refusal && `${refusal.title} was not possible: ${refusal.reason}`,
     moves > 1 && `The sentinels failed over ${moves} times.`,
     moves > expected &&
@@ -136,19 +148,29 @@ function notesOn({ faults, moves, refusal }: Incident, { topology, verdict }: Mo
 }
 
 /** The reasons for the numbers that a visitor would not expect. */
-function explain(incident: Incident, lanes: readonly LaneState[]): string[] {
-  const isPartition = incident.faults.some(({ name }) => name === 'isolate');
-  const cause = isPartition ? 'The partition cut the master off' : 'The master stopped';
-  const hung = lanes.filter(({ sinceFault }) => sinceFault.hung > 0).map(nameOf);
+function explain(incident: Incident, lanes: readonly ResultLane[]): string[] {
+  const cause = includes(incident.faults, 'isolate')
+    ? 'The partition cut the master off'
+    : 'The master stopped';
+  const hung = lanes.filter(({ totals }) => totals.hung > 0).map(nameOf);
   return [
     hasCrash(incident) &&
       lanes.some((lane) => lane.ours && lane.kind === 'writes' && hasLost(lane)) &&
       `Redis acknowledges a write before it replicates it. ${cause} in between, so the new master lacks the last ` +
         'writes. That affects any client, unless it waits for the replicas, as the “durable” option does.',
+    hasStaleMaster(incident) &&
+      lanes.some(hasLost) &&
+      'The former master returned as a stale master. It acknowledged the writes of the clients that were still ' +
+        'connected to it, and discarded them when it became a replica.',
     hung.length > 0 && `Still waiting for replies: ${list.format(hung)}.`,
   ].filter((note) => typeof note === 'string');
 }
 
-function hasLost({ sinceFault }: LaneState): boolean {
-  return sinceFault.lost > 0;
+function noteOnLeftOut(lanes: readonly ResultLane[]): string[] {
+  const names = lanes.map((lane) => (hasLost(lane) ? `${nameOf(lane)} (which lost writes)` : nameOf(lane)));
+  return names.length > 0 ? [`Lanes that did not run throughout are left out: ${list.format(names)}.`] : [];
+}
+
+function hasLost({ totals }: ResultLane): boolean {
+  return totals.lost > 0;
 }

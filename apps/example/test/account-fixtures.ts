@@ -11,11 +11,13 @@ export function laneState(overrides: Partial<LaneState> = {}, sinceFault: Partia
     ours: true,
     kind: 'writes',
     enabled: true,
+    runningSince: overrides.enabled === false ? null : 0,
     ratePerSecond: 100,
     maxPending: 1000,
     totals: none,
     sinceFault: { ...none, ...sinceFault },
     unverifiedSince: null,
+    lastVerifiedAt: null,
     ...overrides,
   };
 }

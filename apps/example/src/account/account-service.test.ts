@@ -23,6 +23,7 @@ function start(lanes: readonly LaneState[]) {
   events.subscribe((update) => received.push(update));
   return {
     load,
+    events,
     received,
     inject(fault: FaultName): void {
       events.publish(faultReport(fault, 'begun'));
@@ -56,6 +57,15 @@ test('overlapping faults share their counts, and a fault after the result resets
   expect(app.load.recordFault).toHaveBeenCalledTimes(1);
   app.inject('stop-sentinel');
   expect(app.load.recordFault).toHaveBeenCalledTimes(2);
+});
+
+test('a failover without a fault starts the counts, and with them the downtime', () => {
+  const app = start([laneState()]);
+  for (const phase of ['down', 'elected', 'moved'] as const)
+    app.events.publish({ type: 'phase', at: 100, failover: 1, phase, node: 'b' });
+  expect(app.load.recordFault).toHaveBeenCalledTimes(1);
+  app.inject('failover');
+  expect(app.load.expectStoredSets).toHaveBeenLastCalledWith(false);
 });
 
 test('the numbers keep changing after the result, also for a lane that is off', () => {

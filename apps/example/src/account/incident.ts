@@ -1,24 +1,71 @@
 import { faultCatalog } from '../cluster/fault-catalog.ts';
-import type { FaultName, FaultReport, Incident, PhaseMessage } from '../page/messages.ts';
+import type {
+  Cause,
+  FaultName,
+  FaultReport,
+  Incident,
+  LaneState,
+  PhaseMessage,
+  Topology,
+} from '../page/messages.ts';
+import { participantsOf } from './participants.ts';
 
-const crashes: ReadonlySet<FaultName> = new Set(['kill', 'freeze', 'isolate']);
+type Servers = Pick<Topology, 'master' | 'nodes' | 'sentinels'>;
 
-export function createIncident(begunAt: number, oldMaster: string | null): Incident {
-  return { faults: [], begunAt, oldMaster, moves: 0, stalled: false, lanes: [] };
+export const unexpectedFailover: Cause = {
+  name: 'unexpected-failover',
+  title: 'Unexpected failover',
+  count: 1,
+};
+
+const crashes: ReadonlySet<Cause['name']> = new Set(['kill', 'freeze', 'isolate']);
+
+/** The repairs that bring back a former master with its connections, each with the fault that it ends. */
+const revivals: ReadonlyMap<Cause['name'], FaultName> = new Map([
+  ['thaw', 'freeze'],
+  ['heal', 'isolate'],
+]);
+
+export function createIncident(begunAt: number, servers: Servers, lanes: readonly LaneState[]): Incident {
+  return {
+    faults: [],
+    earlierFaults: faultsInPlace(servers),
+    begunAt,
+    oldMaster: servers.master,
+    moves: 0,
+    stalled: false,
+    lanes: participantsOf(lanes),
+  };
 }
 
 /** Whether the fault makes the sentinels replace the master. */
-export function targetsMaster(fault: FaultName): boolean {
+export function targetsMaster(fault: Cause['name']): boolean {
   return fault === 'failover' || crashes.has(fault);
+}
+
+export function isRevival(repair: Cause['name']): boolean {
+  return revivals.has(repair);
+}
+
+export function includes(faults: readonly Cause[], name: Cause['name'] | undefined): boolean {
+  return faults.some((fault) => fault.name === name);
 }
 
 export function hasCrash({ faults }: Incident): boolean {
   return faults.some(({ name }) => crashes.has(name));
 }
 
+/** Whether a repair has brought back a master that the sentinels have replaced. */
+export function hasStaleMaster({ faults, earlierFaults, moves }: Incident): boolean {
+  return faults.some(
+    ({ name }) => isRevival(name) && (moves > 0 || includes(earlierFaults, revivals.get(name))),
+  );
+}
+
 /** Whether the master was replaced by planned failovers only. */
 export function isPlannedFailover(incident: Incident): boolean {
-  return incident.faults.some(({ name }) => name === 'failover') && !hasCrash(incident);
+  const { faults } = incident;
+  return includes(faults, 'failover') && !includes(faults, 'unexpected-failover') && !hasCrash(incident);
 }
 
 export function withReport(incident: Incident, { fault, state, at, reason }: FaultReport): Incident {
@@ -44,9 +91,20 @@ export function withPhase(incident: Incident, { phase, at, failover }: PhaseMess
   return { ...incident, failover, moves: moves + 1, movedMs: movedMs ?? at - (masterFaultAt ?? begunAt) };
 }
 
-function recount({ faults }: Incident, name: FaultName, by: 1 | -1): Incident['faults'] {
-  const isListed = faults.some((fault) => fault.name === name);
-  return (isListed ? faults : [...faults, { name, title: titleOf(name), count: 0 }])
+function faultsInPlace({ nodes, sentinels }: Servers): Cause[] {
+  const affected: readonly (readonly [FaultName, readonly unknown[]])[] = [
+    ['kill', nodes.filter(({ state }) => state === 'dead')],
+    ['freeze', nodes.filter(({ state }) => state === 'frozen')],
+    ['isolate', nodes.filter(({ isolated }) => isolated)],
+    ['stop-sentinel', sentinels.filter(({ state }) => state === 'dead')],
+  ];
+  return affected
+    .map(([name, servers]) => ({ name, title: titleOf(name), count: servers.length }))
+    .filter(({ count }) => count > 0);
+}
+
+function recount({ faults }: Incident, name: FaultName, by: 1 | -1): Cause[] {
+  return (includes(faults, name) ? faults : [...faults, { name, title: titleOf(name), count: 0 }])
     .map((fault) => (fault.name === name ? { ...fault, count: fault.count + by } : fault))
     .filter(({ count }) => count > 0);
 }

@@ -1,14 +1,11 @@
 import { expect, test } from 'vitest';
 import { faultReport, laneState, topologyOf } from '../../test/account-fixtures.ts';
+import { inject, interval, settled, stateAfter, type Step, unsettled } from '../../test/verdict-steps.ts';
 import type { Interval } from '../load/load-generator.ts';
-import type { FaultName, PhaseMessage, Verdict } from '../page/messages.ts';
-import { type Current, updateVerdict, type VerdictEvent } from './verdict.ts';
-
-/** An event, or a change of the application's state that an interval follows. */
-type Step = VerdictEvent | Partial<Current>;
+import type { PhaseMessage, Verdict } from '../page/messages.ts';
+import type { Current } from './verdict.ts';
 
 const idle: Verdict = { state: 'idle' };
-const interval: Interval = { type: 'interval', at: 0, intervalMs: 250, stalled: false, lanes: [] };
 const stall: Interval = { ...interval, stalled: true };
 const moved: PhaseMessage = { type: 'phase', at: 1310, failover: 1, phase: 'moved', node: 'b' };
 const movedAgain: PhaseMessage = { ...moved, at: 9000, failover: 2, node: 'c' };
@@ -57,9 +54,9 @@ test.each<{ title: string; steps: readonly Step[]; expected: object }>([
   },
   { title: 'the result is final once they are', steps: final, expected: { state: 'final', master: 'b' } },
   {
-    title: 'the result waits for a lane that was switched off, and includes it',
+    title: 'the result waits for a lane that was switched off, but leaves it out',
     steps: [...checking, { lanes: [laneState({ enabled: false, unverifiedSince: 50 })] }],
-    expected: { state: 'checking', incident: { lanes: ['ioredis'] } },
+    expected: { state: 'checking', incident: { lanes: [] } },
   },
   {
     title: 'a lane that is switched on after the cluster has settled is not included',
@@ -72,9 +69,14 @@ test.each<{ title: string; steps: readonly Step[]; expected: object }>([
     expected: { state: 'final', incident: { lanes: [] } },
   },
   {
-    title: 'a lane that was switched off just before the fault is included if it has lost writes',
-    steps: [{ lanes: [laneState({ enabled: false }, { lost: 1 })] }, ...killed],
-    expected: { incident: { lanes: ['ioredis'] } },
+    title: 'nor is one that was still connecting at the fault',
+    steps: [{ lanes: [laneState({ runningSince: null })] }, ...killed],
+    expected: { incident: { lanes: [] } },
+  },
+  {
+    title: 'nor is one that was switched off and on between two intervals',
+    steps: [...killed, { lanes: [laneState({ runningSince: 200 })] }],
+    expected: { incident: { lanes: [] } },
   },
   {
     title: 'a master that is repaired in time has resumed',
@@ -103,8 +105,15 @@ test.each<{ title: string; steps: readonly Step[]; expected: object }>([
     expected: { state: 'checking', incident: { moves: 2, failover: 2, movedMs: 1210 } },
   },
   {
-    title: 'a failover after the result is not part of it',
-    steps: [...final, movedAgain, settled('c')],
+    title: 'a failover after the result starts a new incident',
+    steps: [...final, movedAgain],
+    expected: {
+      incident: { faults: [{ name: 'unexpected-failover' }], begunAt: 9000, failover: 2, moves: 1 },
+    },
+  },
+  {
+    title: 'a hold after the result does not, because it may be a false alarm',
+    steps: [...final, { ...movedAgain, phase: 'hold' }],
     expected: { state: 'final', master: 'b', incident: { failover: 1, moves: 1 } },
   },
   {
@@ -179,6 +188,11 @@ test.each<{ title: string; steps: readonly Step[]; expected: object }>([
     },
   },
   {
+    title: 'the return of a former master after a refused fault has a result of its own',
+    steps: [...refusedFailover, ...inject('heal'), interval],
+    expected: { state: 'final', incident: { faults: [{ name: 'heal' }] } },
+  },
+  {
     title: 'a stall during the fault is recorded',
     steps: [...killed, stall, interval],
     expected: { incident: { stalled: true } },
@@ -189,29 +203,8 @@ test.each<{ title: string; steps: readonly Step[]; expected: object }>([
     expected: { state: 'final', incident: { stalled: false } },
   },
 ])('$title', ({ steps, expected }) => {
-  expect(verdictAfter(steps)).toMatchObject(expected);
+  expect(stateAfter(steps).verdict).toMatchObject(expected);
 });
-
-function verdictAfter(steps: readonly Step[]): Verdict {
-  let current: Current = { at: 0, lanes: [laneState()], topology: topologyOf('a') };
-  return steps.reduce<Verdict>((verdict, step) => {
-    if ('type' in step) return updateVerdict(verdict, step, current);
-    current = { ...current, ...step };
-    return updateVerdict(verdict, interval, current);
-  }, idle);
-}
-
-function inject(fault: FaultName, ...effects: readonly Step[]): Step[] {
-  return [faultReport(fault, 'begun'), ...effects, faultReport(fault, 'done')];
-}
-
-function settled(master: string, ...dead: readonly string[]): Pick<Current, 'topology'> {
-  return { topology: topologyOf(master, ...dead) };
-}
-
-function unsettled(master: string, ...dead: readonly string[]): Pick<Current, 'topology'> {
-  return { topology: { ...topologyOf(master, ...dead), settled: false } };
-}
 
 function unverifiedSince(at: number): Pick<Current, 'lanes'> {
   return { lanes: [laneState({ unverifiedSince: at })] };

@@ -12,7 +12,16 @@ import type {
   TopologyMessage,
   Verdict,
 } from '../page/messages.ts';
-import { createIncident, targetsMaster, withPhase, withReport } from './incident.ts';
+import {
+  createIncident,
+  hasCrash,
+  isRevival,
+  targetsMaster,
+  unexpectedFailover,
+  withPhase,
+  withReport,
+} from './incident.ts';
+import { updateParticipants } from './participants.ts';
 
 /** What can change the verdict. */
 export type VerdictEvent = FaultReport | PhaseMessage | TopologyMessage | Interval;
@@ -27,16 +36,24 @@ export interface Current {
 /** The verdicts whose writes are not verified yet. */
 type Open = Extract<Verdict, { state: 'failing-over' | 'checking' }>;
 
-/** These repairs bring back a former master, which can acknowledge and then discard more writes. */
-const revivals: ReadonlySet<FaultName> = new Set(['thaw', 'heal']);
-
-/** A fault during an open incident joins it, because the losses of the two cannot be told apart. */
+/** A fault or failover during an open incident joins it, because the losses of the two cannot be told apart. */
 export function startsIncident(verdict: Verdict, event: VerdictEvent): boolean {
-  return event.type === 'fault' && event.state === 'begun' && isFault(event.fault) && !isOpen(verdict);
+  if (isOpen(verdict)) return false;
+  // The election is the first proof of a failover. If it is missed, the move follows.
+  if (event.type === 'phase') return event.phase === 'elected' || event.phase === 'moved';
+  if (event.type !== 'fault' || event.state !== 'begun') return false;
+  // A refusal has no result to reopen.
+  return isFault(event.fault) || (isRevival(event.fault) && verdict.state === 'refused');
 }
 
 export function updateVerdict(verdict: Verdict, event: VerdictEvent, current: Current): Verdict {
-  return withLanes(advance(applyEvent(verdict, event, current), event, current), current);
+  const started = startsIncident(verdict, event) ? start(event, current) : verdict;
+  return withLanes(advance(applyEvent(started, event, current), event, current), current);
+}
+
+function start(event: VerdictEvent, current: Current): Verdict {
+  const incident = createIncident('at' in event ? event.at : current.at, current.topology, current.lanes);
+  return failingOver({ ...incident, faults: event.type === 'phase' ? [unexpectedFailover] : [] }, current);
 }
 
 function applyEvent(verdict: Verdict, event: VerdictEvent, current: Current): Verdict {
@@ -51,10 +68,9 @@ function applyEvent(verdict: Verdict, event: VerdictEvent, current: Current): Ve
 }
 
 function applyReport(verdict: Verdict, report: FaultReport, current: Current): Verdict {
-  if (startsIncident(verdict, report))
-    return failingOver(withReport(createIncident(report.at, current.topology.master), report), current);
   if (verdict.state === 'idle' || verdict.state === 'refused') return verdict;
-  if (!isFault(report.fault) && !revivals.has(report.fault)) return verdict;
+  // A former master that returns can acknowledge and then discard more writes, so it reopens the result.
+  if (!isFault(report.fault) && !isRevival(report.fault)) return verdict;
   const incident = withReport(verdict.incident, report);
   return incident.faults.length === 0 ? { state: 'refused', incident } : failingOver(incident, current);
 }
@@ -70,17 +86,13 @@ function advance(verdict: Verdict, event: VerdictEvent, current: Current): Verdi
   }
   // Only an interval brings the losses into the chart, so the result waits for one.
   if (master !== undefined && event.type === 'interval' && isVerified(current.lanes, verdict.settledAt))
-    return { state: 'final', incident, master };
+    return { state: 'final', incident, master, settledAt: verdict.settledAt };
   return { ...verdict, clients: clientsState(incident, current) };
 }
 
-/** A lane that is enabled only after the cluster has settled says nothing about the incident. */
 function withLanes(verdict: Verdict, { lanes }: Current): Verdict {
   if (verdict.state === 'idle') return verdict;
-  const { state, incident } = verdict;
-  const takesPart = ({ name, enabled, sinceFault }: LaneState): boolean =>
-    incident.lanes.includes(name) || sinceFault.lost > 0 || (enabled && state === 'failing-over');
-  return { ...verdict, incident: { ...incident, lanes: lanes.filter(takesPart).map(({ name }) => name) } };
+  return { ...verdict, incident: { ...verdict.incident, lanes: updateParticipants(verdict, lanes) } };
 }
 
 function failingOver(incident: Incident, current: Current): Extract<Verdict, { state: 'failing-over' }> {
@@ -94,7 +106,7 @@ function clientsState(incident: Incident, { topology }: Current): ClientsState {
   if (phase === 'holding') return 'waiting';
   if (incident.movedMs !== undefined) return 'moved';
   if (incident.running !== undefined && targetsMaster(incident.running)) return 'waiting';
-  return incident.faults.some(({ name }) => revivals.has(name)) ? 'resumed' : 'writing';
+  return hasCrash(incident) && incident.faults.some(({ name }) => isRevival(name)) ? 'resumed' : 'writing';
 }
 
 /** The resolver may still name the old master when the servers have settled. */

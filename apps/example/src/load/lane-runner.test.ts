@@ -61,10 +61,12 @@ test('the time to connect is no downtime', async () => {
   );
   void runner.start();
   await vi.advanceTimersByTimeAsync(4000);
-  expect(runner.state().totals.longestGapMs).toBe(0);
+  expect(runner.state()).toMatchObject({ runningSince: null, totals: { longestGapMs: 0 } });
   await vi.advanceTimersByTimeAsync(2000);
   expect(runner.state().totals.longestGapMs).toBeLessThan(200);
+  expect(runner.state().runningSince).toBe(Date.now() - 1000);
   runner.stop();
+  expect(runner.state().runningSince).toBeNull();
 });
 
 test('downtime counts in total after the startup, and for a fault only once there is one', async () => {
@@ -135,6 +137,11 @@ test('the next sample tells when the lost writes were acknowledged', async () =>
   const runner = await afterVerifying([-300, -200, -100].map((ms) => [ms, ms === -200]));
   expect(runner.sample().lostAt).toEqual([Date.now() - 300, Date.now() - 100]);
   expect(runner.sample().lostAt).toEqual([]);
+});
+
+test('a lost write is not the last verified one', async () => {
+  const runner = await afterVerifying([-300, -200, -100].map((ms) => [ms, ms < -100]));
+  expect(runner.state().lastVerifiedAt).toBe(Date.now() - 200);
 });
 
 test('unverified writes from before the last fault do not count for it', async () => {

@@ -16,6 +16,7 @@ const verifyBatchSize = 500;
 interface Run {
   /** `undefined` while the client connects. */
   work?: RunningWorkload;
+  connectedAt?: number;
 }
 
 /** The results of a lane in one interval. */
@@ -42,6 +43,7 @@ export class LaneRunner {
   #sampled = emptySample();
   #ratePerSecond: number;
   #run: Run | undefined;
+  #lastVerifiedAt: number | null = null;
 
   constructor(info: LaneInfo, workload: Workload, recorder: LaneRecorder) {
     this.info = info;
@@ -76,6 +78,7 @@ export class LaneRunner {
       // The lane may have been stopped while the client connected.
       if (this.#run !== run) return work.close();
       run.work = work;
+      run.connectedAt = Date.now();
       this.#counters.recordStart();
       this.#pacer.start();
     } catch (error) {
@@ -113,6 +116,7 @@ export class LaneRunner {
         acknowledged ? [{ at, isLost: !survived[i] }] : [],
       );
       for (const { at, isLost } of results) this.#counters.recordVerified(at, isLost);
+      this.#lastVerifiedAt = results.findLast(({ isLost }) => !isLost)?.at ?? this.#lastVerifiedAt;
       this.#recordLost(results.filter(({ isLost }) => isLost).map(({ at }) => at));
     }
   }
@@ -125,8 +129,10 @@ export class LaneRunner {
       kind,
       maxPending,
       enabled,
+      runningSince: this.#run?.connectedAt ?? null,
       ratePerSecond: this.#ratePerSecond,
       unverifiedSince: this.writeLog.since,
+      lastVerifiedAt: this.#lastVerifiedAt,
       ...this.#totals(),
     };
   }

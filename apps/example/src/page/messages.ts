@@ -76,6 +76,8 @@ export interface LaneState {
   /** `writes`: each operation stores something new. `cache`: each reads or updates a cached endpoint. */
   readonly kind: 'writes' | 'cache';
   readonly enabled: boolean;
+  /** When the lane began to start operations, or `null` while it is off or connecting. */
+  readonly runningSince: number | null;
   /** Operations started per second. */
   readonly ratePerSecond: number;
   /** The lane pauses while this many operations are pending. */
@@ -86,6 +88,8 @@ export interface LaneState {
   readonly sinceFault: Totals;
   /** When the oldest write that is not verified yet was completed, or `null` if there is none. */
   readonly unverifiedSince: number | null;
+  /** When the newest write that has passed verification was acknowledged, or `null` if there is none. */
+  readonly lastVerifiedAt: number | null;
 }
 
 /** The outcomes of a lane's operations. */
@@ -286,19 +290,19 @@ export interface FaultReport {
 // Verdicts
 
 /**
- * The state of the last incident. Its numbers are the `sinceFault` of its lanes.
+ * The state of the last incident.
  *
- * - `idle`: no fault has been injected yet.
+ * - `idle`: there has been no fault and no failover yet.
  * - `failing-over`: the cluster has not settled yet. The clients may already have moved.
  * - `checking`: the cluster has settled, and the writes up to then are being verified.
- * - `final`: those writes are verified. The lanes keep counting, because a client may still be down.
+ * - `final`: those writes are verified. A lane that is still down keeps counting.
  * - `refused`: the only fault could not be injected.
  */
 export type Verdict =
   | { state: 'idle' }
   | { state: 'failing-over'; incident: Incident; clients: ClientsState }
   | { state: 'checking'; incident: Incident; clients: ClientsState; settledAt: number }
-  | { state: 'final'; incident: Incident; master: string }
+  | { state: 'final'; incident: Incident; master: string; settledAt: number }
   | { state: 'refused'; incident: Incident };
 
 /**
@@ -308,14 +312,16 @@ export type Verdict =
  * - `no-majority`: the master is down, and too few sentinels are running to replace it.
  * - `moved`: they write to a new master.
  * - `resumed`: the master was repaired before a failover.
- * - `writing`: no fault has affected the master.
+ * - `writing`: no fault has affected the current master.
  */
 export type ClientsState = 'waiting' | 'no-majority' | 'moved' | 'resumed' | 'writing';
 
 /** A fault, and everything that has happened until its result, including further faults. */
 export interface Incident {
   /** The faults, and the repairs that brought back a former master, in the order of their first use. */
-  readonly faults: readonly { readonly name: FaultName; readonly title: string; readonly count: number }[];
+  readonly faults: readonly Cause[];
+  /** The faults of earlier incidents that had not been repaired when this one began. */
+  readonly earlierFaults: readonly Cause[];
   /** The one that has begun, and not yet taken effect. */
   readonly running?: FaultName | undefined;
   /** The latest one that could not be injected. */
@@ -333,8 +339,24 @@ export interface Incident {
   readonly failover?: number;
   /** Whether the application has stalled, which distorts the result. */
   readonly stalled: boolean;
-  /** The lanes that have taken part, even if they are now disabled. */
-  readonly lanes: readonly LaneName[];
+  /** The lanes that have run throughout. */
+  readonly lanes: readonly Participant[];
+}
+
+/** A fault or repair, or a failover that the sentinels started although no fault was injected. */
+export interface Cause {
+  readonly name: FaultName | 'unexpected-failover';
+  readonly title: string;
+  readonly count: number;
+}
+
+/** A lane in an incident. */
+export interface Participant {
+  readonly name: LaneName;
+  /** Each `ratePerSecond` that it has had. */
+  readonly rates: readonly number[];
+  /** Its numbers, once there is a result and the lane has recovered. Until then, they are its `sinceFault`. */
+  readonly totals?: Totals;
 }
 
 // Requests
