@@ -12,10 +12,10 @@ export const interval: Interval = { type: 'interval', at: 0, intervalMs: 250, st
 
 /** The state of the application after these steps, starting with one lane and a healthy cluster. */
 export function stateAfter(steps: readonly Step[]): State & { readonly verdict: Verdict } {
-  let state: State = { at: 0, lanes: [laneState()], topology: topologyOf('a') };
+  const state: State = { at: 0, lanes: [laneState()], topology: topologyOf('a') };
   let verdict: Verdict = { state: 'idle' };
   for (const step of steps) {
-    if (!('type' in step)) state = { ...state, ...step };
+    if (!('type' in step)) Object.assign(state, step);
     verdict = updateVerdict(verdict, 'type' in step ? step : interval, state);
   }
   return { ...state, verdict };
