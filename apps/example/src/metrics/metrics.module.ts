@@ -1,11 +1,11 @@
 import { CACHE_MANAGER, type Cache } from '@nestjs/cache-manager';
 import { Module } from '@nestjs/common';
+import type { SwitchmasterStore } from '@switchmaster/cache-manager';
 import type { Resolver } from '@switchmaster/core';
 import { getResolverToken } from '@switchmaster/nestjs';
 import { registerMetrics } from '@switchmaster/telemetry/prometheus';
 import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 import { QuotesModule } from '../features/quotes/quotes.module.ts';
-import { addCacheMetrics } from './cache-metrics.ts';
 import { LaneMetrics } from './lane-metrics.ts';
 import { MetricsController } from './metrics.controller.ts';
 
@@ -20,8 +20,8 @@ import { MetricsController } from './metrics.controller.ts';
       useFactory: (resolver: Resolver, cache: Cache): Registry => {
         const register = new Registry();
         collectDefaultMetrics({ register });
-        registerMetrics(resolver, register);
-        addCacheMetrics(cache, register);
+        const quotes = cache.stores[0]?.store as SwitchmasterStore;
+        registerMetrics(resolver, register, { caches: { quotes } });
         return register;
       },
     },
