@@ -21,8 +21,9 @@ export class Queue<Item> {
 
   /** The time that this takes does not depend on the number of later items. */
   remove(index: number, count: number): void {
-    const head = this.#head;
-    this.#items.copyWithin(head + count, head, head + index);
+    const [items, head] = [this.#items, this.#head];
+    // `copyWithin()` is many times slower on an array.
+    for (let at = head + index - 1; at >= head; at--) items[at + count] = items[at];
     for (let removed = 0; removed < count; removed++) this.shift();
   }
 

@@ -3,7 +3,8 @@
 import { endsConnection } from '../programs/compile.ts';
 import { errorOf, isList } from '../resp.ts';
 import { members } from '../servers/fixtures.ts';
-import { pageOf, type Call } from '../transcript.ts';
+import { hidden, pageOf, type Call } from '../transcript.ts';
+import { keptAfterTimeout } from './exemptions/results.ts';
 import { blame, dataOf, ownErrorOf, type Rule } from './outcome.ts';
 
 const writesRunOnce: Rule = (outcome) => {
@@ -42,15 +43,18 @@ const doubtsAreReal: Rule = (outcome) => {
   return blame(outcome.calls.find(isNeedless), (name) => `${name} was never sent, but its error is IN_DOUBT`);
 };
 
-/** ioredis' own error for a timeout says that a write has not run, and `IN_DOUBT` that it was sent. */
+/** ioredis' own error for a timeout says that a write has not run, and `IN_DOUBT` that it can. */
 const timeoutsAreHonest: Rule = (outcome) => {
   for (const call of outcome.calls) {
-    const { answer, command } = call;
+    const { command } = call;
+    // A library reports the timeout of a whole transaction only for its EXEC.
+    const { answer } = (call.answer?.reply === hidden && outcome.endOfTransaction(call)) || call;
     const error = errorOf(answer?.reply) ?? '';
     if (!answer || command.tag === undefined || !error.endsWith('Command timed out')) continue;
+    const isPlain = error.includes('Error: ');
+    if (!isPlain && keptAfterTimeout(outcome, call)) continue;
     const [first] = outcome.attemptsOf(call);
     if (first && first.step > answer.step) return blame(call, (name) => `${name} was sent after its timeout`);
-    const isPlain = error.includes('Error: ');
     if (
       outcome.transactionOf(call).length > 0 &&
       outcome.endOfTransaction(call)?.answer?.reply !== answer.reply

@@ -39,6 +39,37 @@ export const overtakenAuth: Exemption = (outcome, call) => {
   return outcome.scenario.client === 'ioredis' && outcome.before(call).some(ranLater);
 };
 
+export const keptAfterTimeout: Exemption = (outcome, call) => {
+  if (outcome.scenario.client !== 'ioredis') return false;
+  const transaction = outcome.transactionOf(call);
+  const batch = transaction.length > 0 ? transaction : pipelineOf(outcome, call);
+  const wasSent = (one: Call): boolean =>
+    outcome.attemptsOf(one).some(({ step }) => step <= (call.answer?.step ?? 0));
+  return batch.some(wasSent) || batch.some(setsState) || isPartOfState(outcome, transaction);
+};
+
+function pipelineOf({ scenario, calls }: Outcome, call: Call): readonly Call[] {
+  return scenario.options.pipelines
+    ? calls.filter(({ sentAt }) => sentAt?.step === call.sentAt?.step)
+    : [call];
+}
+
+function setsState({ command }: Call): boolean {
+  return /^(SELECT|AUTH|HELLO|CLIENT|RESET|DISCARD|QUIT|(UN)?WATCH|\w*SUBSCRIBE)$/.test(command.name);
+}
+
+/** Whether a transaction is sent command by command, or ends a `WATCH`. */
+function isPartOfState(outcome: Outcome, transaction: readonly Call[]): boolean {
+  const [multi] = transaction;
+  if (!multi) return false;
+  const last = transaction.at(-1);
+  const isWhole = last?.command.name === 'EXEC' && last.sentAt?.step === multi.sentAt?.step;
+  const previous = outcome
+    .before(multi)
+    .findLast(({ command }) => /WATCH|EXEC|DISCARD|RESET/.test(command.name));
+  return !isWhole || previous?.command.name === 'WATCH';
+}
+
 export const overtakenWatch: Exemption = (outcome, call) => {
   const hasFailed = (later: Call): boolean =>
     errorOf(later.answer?.reply) !== undefined && outcome.mayBeResent(later);
