@@ -57,6 +57,17 @@ function harness(
     createResolver: (options) => createResolver({ ...options, switchOn }),
     createSentinelSet,
     connect: async (resolver, { role }) => wrap(createRedis(resolver, { client: library, role })),
+    async connectWithTimeouts(resolver) {
+      const redis = createRedis(resolver, { client: library });
+      const client = wrap(redis);
+      const commandWithTimeout = (timeoutMs: number, ...args: readonly string[]): Promise<unknown> => {
+        redis.options.commandTimeout = timeoutMs;
+        const reply = client.command(...args);
+        delete redis.options.commandTimeout;
+        return reply;
+      };
+      return { ...client, commandWithTimeout };
+    },
     rotations: {
       'options.password': async (deployment, credentials) => {
         const redis = createRedis(deployment, { client: library, ...credentials });

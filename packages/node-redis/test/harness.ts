@@ -84,6 +84,14 @@ export function harness(
       const own = role === 'master' ? masterOptions : {};
       return wrap(createTestClient(library, resolver, { role, commandOptions, ...own }));
     },
+    async connectWithTimeouts(resolver) {
+      const client = createTestClient(library, resolver, { commandOptions });
+      return {
+        ...wrap(client),
+        commandWithTimeout: (timeoutMs, ...args) =>
+          client.sendCommand(args, { abortSignal: AbortSignal.timeout(timeoutMs) }),
+      };
+    },
   };
 }
 

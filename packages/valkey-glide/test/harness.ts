@@ -21,6 +21,14 @@ export const harness: ConformanceHarness<Resolver, SentinelSet> = {
   createSentinelSet,
   connect: async (resolver, { role }) =>
     wrap(connectGlide(resolver, { readFrom: role === 'replica' ? 'preferReplica' : 'primary' })),
+  async connectWithTimeouts(resolver) {
+    const client = createGlideClient(resolver, { masterTimeoutMs, requestTimeout: masterTimeoutMs });
+    return {
+      ...wrap(ofGlide(client, library)),
+      commandWithTimeout: (timeout, ...args) =>
+        client.exec(new library.Batch(true).customCommand([...args]), true, { timeout }),
+    };
+  },
   rotations: {
     'updateConnectionPassword()': async (deployment, credentials) => {
       const client = createGlideClient(deployment, { masterTimeoutMs, credentials });

@@ -7,6 +7,7 @@ import { leaders } from './leader.ts';
 import { planned } from './planned.ts';
 import { sentinels } from './sentinels.ts';
 import { stalls } from './stalls.ts';
+import { timeouts } from './timeouts.ts';
 import { ScenarioRun, type Scenario } from './scenario.ts';
 import type {
   ConformanceHarness,
@@ -73,7 +74,8 @@ export function adapterConformance<
   const credentials = Object.entries(harness.rotations ?? {}).flatMap(([method, connect]) =>
     rotations(method, connect),
   );
-  for (const [group, scenarios] of Object.entries({ ...groups, credentials, stalls: stalls(options.seed) })) {
+  const all = { ...groups, credentials, timeouts: timeouts(harness), stalls: stalls(options.seed) };
+  for (const [group, scenarios] of Object.entries(all)) {
     if (options.scenarios === 'client' && resolverOnly.has(group)) continue;
     const supported = scenarios.filter(
       ({ needs, brief, skip }) =>

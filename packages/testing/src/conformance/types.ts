@@ -81,6 +81,15 @@ export interface ConformanceHarness<
    * tested before, during and after a failover. Default: none.
    */
   readonly rotations?: Readonly<Record<string, ConnectWithCredentials>> | undefined;
+  /**
+   * Creates a client on which a single command can have a timeout. Other commands must wait for a failover. Default: none,
+   * which skips the scenario for timeouts.
+   */
+  connectWithTimeouts?(resolver: Resolver): Promise<
+    ConformanceClient & {
+      commandWithTimeout(timeoutMs: number, ...args: readonly string[]): Promise<unknown>;
+    }
+  >;
 }
 
 /** The client library's fixed behaviour, and the features that the adapter lacks. */
