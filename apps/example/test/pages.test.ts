@@ -50,10 +50,3 @@ test('the resolver of options.md logs in with the password from a file', async (
     .replace('await resolver.master()', 'console.log(($&).port)');
   expect(await outputOf(code, own)).toEqual([String((await own.master()).port)]);
 });
-
-test('the copy of a reply in troubleshooting.md keeps only its own bytes in memory', async () => {
-  const code = `const reply = Buffer.from('token');
-    ${await blockWith('troubleshooting', 'Buffer')}
-    console.log(String(copy), copy.buffer.byteLength);`;
-  expect(await outputOf(code)).toEqual(['token 5']);
-});

@@ -1,8 +1,9 @@
+import { concatUnpooled } from '../../wire/concat-unpooled.ts';
 import type { Exchange } from '../exchange.ts';
 import type { Request } from '../protocol/request.ts';
 
-const okReply = Buffer.from('+OK\r\n');
-const queuedReply = Buffer.from('+QUEUED\r\n');
+const okReply = concatUnpooled([Buffer.from('+OK\r\n')]);
+const queuedReply = concatUnpooled([Buffer.from('+QUEUED\r\n')]);
 const errorMarker = 0x2d;
 
 /**
