@@ -1,6 +1,5 @@
-import { isHarmlessToResend } from '@switchmaster/core/internal';
+import { harmfulResends, isHarmlessToResend } from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
-import { harmfulResends } from '../reconnect/harmful-resends.ts';
 import { resendModeOf, type ResendOptions } from '../reconnect/resend-mode.ts';
 import type { RetryHooks } from './retry-hooks.ts';
 

@@ -1,7 +1,8 @@
-import { Command as IoredisCommand } from 'ioredis';
 import { expect, test } from 'vitest';
-import type { Command } from '../internals.ts';
 import { harmfulResends } from './harmful-resends.ts';
+
+/** The keys in these rows are `a`, `b` and `c`. */
+const isKey = (arg: string): boolean => /^[abc]$/.test(arg);
 
 test.each([
   ['get a, set b 1, incr c, publish c m', 'get a, set b 1, publish c m'],
@@ -27,7 +28,7 @@ test.each([
 ])('of "%s", these are resent: "%s"', (lines, resent) => {
   const commands = lines.split(', ').map((line) => {
     const [name = '', ...args] = line.split(' ');
-    return Object.assign(new IoredisCommand(name, args) as unknown as Command, { line });
+    return { name, args, line, getKeys: () => args.filter(isKey) };
   });
   const harmful = harmfulResends(commands);
   expect(commands.flatMap((one) => (harmful.has(one) ? [] : one.line)).join(', ')).toBe(resent);
