@@ -72,22 +72,21 @@ describe.each([
   ['redis', registerNodeRedis, '../../node-redis/test/programs/connect-once.mjs'],
 ])('%s under an ESM loader that supplies the source of CommonJS modules', (name, hook, path) => {
   const loader = ['--no-warnings', '--import', new URL('programs/source-loader.mjs', import.meta.url).href];
-  const yarn = ['--require', fileURLToPath(new URL('programs/pnp.cjs', import.meta.url))];
   const tracer = fileURLToPath(new URL('programs/tracer.cjs', import.meta.url));
 
   test.each([
-    ['follows the master', [...yarn, '--require', hook]],
-    ['follows the master', [...yarn, '--require', hook, '--require', tracer]],
-    ['was loaded without the hook', ['--require', hook]],
-    ['follows the master', ['--require', hook, '--require', name]],
-  ])('%s (variant %#)', async (line, flags) => {
+    ['before the loader', ['--require', hook, ...loader]],
+    ['after the loader', [...loader, '--import', hook]],
+    ['before a tracer', ['--require', hook, '--require', tracer, ...loader]],
+    ['after the library', [...loader, '--import', name, '--import', hook]],
+  ])('follows the master if the hook is loaded %s', async (_, flags) => {
     const options = {
       name: cluster.name,
       [name === 'redis' ? 'sentinelRootNodes' : 'sentinels']: sentinels(),
     };
     const file = new URL(path, import.meta.url);
-    const program = new ChildApp(file, options, [...flags, ...loader], { LIBRARY: name });
-    expect((await program.end()).trim().split('\n')).toEqual([expect.stringContaining(line)]);
+    const program = new ChildApp(file, options, flags, { LIBRARY: name });
+    expect((await program.end()).trim().split('\n')).toEqual([expect.stringContaining('follows the master')]);
   });
 });
 

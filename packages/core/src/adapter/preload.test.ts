@@ -12,16 +12,6 @@ test('hooks from two copies of the package print a line once', async () => {
   expect(write.mock.calls).toEqual([['switchmaster: denied\n']]);
 });
 
-test("the check at exit does not throw if the library's files have been removed", () => {
-  using once = vi.spyOn(process, 'once').mockReturnThis();
-  const patchLoaded = vi.fn<() => boolean>(() => {
-    throw new Error('ENOENT');
-  });
-  preloadSettings().patchUnseen(['ioredis'], patchLoaded.mockReturnValueOnce(false));
-  expect(once.mock.lastCall?.[1]).not.toThrow();
-  expect(patchLoaded).toHaveBeenCalledTimes(2);
-});
-
 test('a quiet hook does not subscribe to restrictions, which would suppress their warning', () => {
   vi.stubEnv('SWITCHMASTER_REGISTER', 'quiet');
   onTestFinished(() => void vi.unstubAllEnvs());

@@ -36,10 +36,10 @@ export function isUnused({ prototype }: RedisClass): boolean {
   return Reflect.get(prototype, patched) === false;
 }
 
-/** Makes every later client of the class follow the master, if it has the option `sentinels`. Returns `false` if it did already. */
-export function patchClass(Class: RedisClass, library: string, log: Log): boolean {
+/** Makes every later client of the class follow the master, if it has the option `sentinels`. */
+export function patchClass(Class: RedisClass, library: string, log: Log): void {
   const { prototype } = Class;
-  if (patched in prototype) return false;
+  if (patched in prototype) return;
   const { parseOptions } = prototype;
   hookConstructor(Class);
   Object.assign(prototype, {
@@ -50,7 +50,6 @@ export function patchClass(Class: RedisClass, library: string, log: Log): boolea
       replaceConnector(this, args, library, log);
     },
   });
-  return true;
 }
 
 const placement = {

@@ -1,4 +1,4 @@
-// An ESM loader that supplies the source of CommonJS modules, as Yarn's does. Node.js then loads them without `require()`.
+// An ESM loader that supplies the source of CommonJS modules. Node.js then loads them without `require()`.
 import { readFileSync } from 'node:fs';
 import { register } from 'node:module';
 import { isMainThread } from 'node:worker_threads';

@@ -10,14 +10,14 @@ import { checkKeyPrefix } from '../wanted.ts';
 /** Shared by all copies of this package, so that a class is patched only once. */
 const patched: unique symbol = Symbol.for('switchmaster.patched');
 
-/** Patches every later sentinel object of the class. Returns `false` if it did already. `name` is for log lines. */
+/** Patches every later sentinel object of the class. `name` is for log lines. */
 export function patchClass(
   Class: SentinelClass,
   library: () => Library,
   name: string,
   log: (line: string) => void,
-): boolean {
-  if (patched in Class) return false;
+): void {
+  if (patched in Class) return;
   debug?.(`hook: leave all clients of ${name} alone, except those of createSentinel()`);
   const { factory } = Class;
   const patch = (sentinel: Sentinel, options: SentinelOptions): Sentinel => {
@@ -45,5 +45,4 @@ export function patchClass(
       return (options: SentinelOptions) => patch(create(options as never) as Sentinel, options);
     },
   });
-  return true;
 }
