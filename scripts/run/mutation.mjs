@@ -52,11 +52,8 @@ const targets = {
   'cache-manager/journal': { sources: ['{journal,recovery}/*'], tests: cacheTests },
   'cache-manager/entries': { sources: ['entries/*'], tests: cacheTests },
   'cache-manager/queue': {
-    sources: [
-      'redis/{request-queue,pipeline,waiting-requests,deferred-requests}',
-      'availability/{step,gate-of}',
-    ],
-    tests: ['src/redis/request-queue', ...cacheTests],
+    sources: ['redis/{request-queue,pipeline,waiting-requests,gate}', 'availability/state'],
+    tests: ['src/redis/{request-queue,gate}', ...cacheTests],
   },
 };
 

@@ -1,6 +1,14 @@
+import { debug } from '@switchmaster/core/internal';
 import { clock } from '../clock.ts';
-import type { Availability } from './state.ts';
-import { nextTickAt, step, type BreakerSettings, type Effect, type Input } from './step.ts';
+import {
+  nextTickAt,
+  step,
+  transitions,
+  type Availability,
+  type BreakerSettings,
+  type Effect,
+  type Input,
+} from './state.ts';
 
 export type ChangeListener = (previous: Availability, effects: readonly Effect[]) => void;
 
@@ -29,6 +37,11 @@ export class Driver {
     // A timer can fire slightly early, and then has to be set again.
     if (result[0] === previous && result.length === 1 && input !== 'tick') return;
     const [next, ...effects] = result;
+    const [from, to] = [previous.state.name, next.state.name];
+    if (from !== to && !transitions[from].includes(to))
+      throw new Error(`The cache cannot go from ${from} to ${to}.`);
+    if (from !== to || effects.length > 0)
+      debug?.(`cache ${input}: ${[`${from} -> ${to}`, ...effects].join(', ')}`);
     this.#availability = next;
     this.#setTimer(now);
     this.#onChange(previous, effects);

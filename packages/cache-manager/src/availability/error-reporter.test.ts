@@ -13,7 +13,7 @@ it.each([true, false])('reports each new cause of an outage once (has connected:
     diagnose: () => diagnosis,
     problem: () => undefined,
     hasConnected: () => hasConnected,
-    throwsOnErrors: () => false,
+    rejectsFailures: () => false,
     emit: ({ message }) => emitted.push(message),
   });
   if (hasConnected) reporter.reportOutage();

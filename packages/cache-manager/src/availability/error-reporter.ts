@@ -9,7 +9,7 @@ export interface ErrorReporterOptions {
   readonly diagnose: () => SwitchmasterError | undefined;
   readonly problem: () => string | undefined;
   readonly hasConnected: () => boolean;
-  readonly throwsOnErrors: () => boolean;
+  readonly rejectsFailures: () => boolean;
   readonly emit: (error: SwitchmasterError) => void;
 }
 
@@ -40,9 +40,9 @@ export class ErrorReporter {
     this.#options = options;
   }
 
-  /** Whether the application has set `throwOnErrors`. */
-  get throwsOnErrors(): boolean {
-    return this.#options.throwsOnErrors();
+  /** Whether the application wants an error instead of a miss, an outdated copy or `false`. */
+  get rejectsFailures(): boolean {
+    return this.#options.rejectsFailures();
   }
 
   report(error: SwitchmasterError): void {
@@ -92,9 +92,9 @@ export class ErrorReporter {
     });
   }
 
-  /** Throws if `reply` is a failure and the application has set `throwOnErrors`. */
-  throwIfEnabled(reply: unknown): void {
-    if (reply instanceof Failure && this.throwsOnErrors) throw this.explain(reply.toError());
+  /** Throws if `reply` is a failure and the store {@link rejectsFailures}. */
+  rejectIfFailed(reply: unknown): void {
+    if (reply instanceof Failure && this.rejectsFailures) throw this.explain(reply.toError());
   }
 
   /** Always throws, because the journal cannot repeat the deletes that a listing was meant for. */

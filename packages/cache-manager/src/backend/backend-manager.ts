@@ -51,14 +51,14 @@ export class BackendManager {
   close(): Promise<void> {
     clock.clearInterval(this.#idleTimer);
     this.#idleTimer = undefined;
-    return (this.#closing ??= this.#latest.link.shutdown.run());
+    return (this.#closing ??= this.#latest.link.close());
   }
 
   #reopen(): void {
     this.#closing = undefined;
     this.#readRetryAt = 0;
     this.#idleTimer = clock.setInterval(() => this.#closeIfIdle(), idleMs).unref();
-    // The process must not exit before the journal has been replayed or reported.
+    // The process must not exit before the journal has been purged or reported.
     const listener = { ...this.#listener, pending: () => this.keepAlive() };
     // A write that waits keeps the process alive, so it waits no longer than `disconnect()` would.
     const writeTimeoutMs = Math.min(this.#options.writeTimeoutMs, maxWaitMs);
@@ -71,10 +71,10 @@ export class BackendManager {
 
   #closeIfIdle(): void {
     const { link, sender } = this.#latest;
-    const { isIdle } = link.shutdown.operations;
-    const isFailing = sender.isBypassed(this.#options.readTimeoutMs);
+    const { isIdle } = link.operations;
+    const isFailing = sender.isBypassed(['PING'], this.#options.readTimeoutMs);
     // The store's own client keeps the process alive while it reconnects, so reads that fail do not keep it open.
-    const isOnlyReconnecting = !this.#options.client && isFailing && !link.recovery.hasStaleKeys;
+    const isOnlyReconnecting = !this.#options.client && isFailing && !link.hasStaleKeys;
     if (isIdle && isOnlyReconnecting) this.#readRetryAt = clock.now() + readRetryMs;
     if (isIdle && (!this.#wasUsed || isOnlyReconnecting)) void this.close();
     else if (!this.#latest.checkPending()) this.#idleTimer?.unref();

@@ -23,7 +23,6 @@ async function deleteTwoKeys() {
     windowMs,
     timeoutMs: 500,
     isAvailable: () => true,
-    throwsOnErrors: () => false,
     isWritable: vi.fn<() => boolean>(() => true),
   };
   const detector = new LossDetector({ ...options, queue: queue as unknown as RequestQueue });

@@ -14,7 +14,6 @@ export interface LossDetectorOptions {
   readonly isAvailable: () => boolean;
   /** Whether the master accepts writes too. */
   readonly isWritable: () => boolean;
-  readonly throwsOnErrors: () => boolean;
 }
 
 /** The minimum time between two checkpoints. */
@@ -94,14 +93,14 @@ export class LossDetector {
   }
 
   async #findLosses(position: Position | undefined): Promise<boolean> {
-    const { journal, throwsOnErrors } = this.#options;
+    const { journal } = this.#options;
     const { covered, history } = evidenceOf(this.#checkpoints, position);
     this.#forgetSafeChanges();
     const changes = journal.recent.after(covered);
     repeatInvalidations(journal, changes);
     for (const [key] of changes.writes) journal.unstored.add(key);
     // An older value is better than none if Redis holds the only copy.
-    if (throwsOnErrors()) return true;
+    if (journal.isOnlyCopy()) return true;
     judgeUnnamed(journal, changes.unnamed, history);
     return await this.#compare(await judgeWrites(journal, changes, history));
   }

@@ -1,6 +1,6 @@
 import type { HoldReason, Resolver } from '@switchmaster/core';
 import { keepsCheckedWrites } from '@switchmaster/core/internal';
-import type { Input } from './step.ts';
+import type { Input } from './state.ts';
 
 export interface FailoverListener {
   input(input: Input): void;
@@ -39,4 +39,20 @@ export function followFailovers(resolver: Resolver, listener: FailoverListener):
 function holdInputOf(reason: HoldReason): Input {
   if (reason === 'few-replicas') return 'hold-for-replicas';
   return reason === 'minority' ? 'hold-for-minority' : 'hold';
+}
+
+export function hasDiscoveryFailed(resolver: Resolver | undefined): boolean {
+  const code = resolver?.diagnose()?.code;
+  // The resolver also reports these two codes while it waits for its first replies.
+  if (code === 'SENTINELS_UNREACHABLE') return areSentinelsLost(resolver);
+  return code !== undefined && code !== 'TIMED_OUT';
+}
+
+export function areSentinelsLost(resolver: Resolver | undefined): boolean {
+  const { sentinels = [] } = resolver?.topology ?? {};
+  return sentinels.length > 0 && sentinels.every(({ state }) => state === 'lost');
+}
+
+export function isClosed(resolver: Resolver | undefined): boolean {
+  return resolver?.topology.phase === 'closed';
 }

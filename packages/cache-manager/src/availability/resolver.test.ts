@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { FailoverPhases, Resolver } from '@switchmaster/core';
 import { expect, test, vi } from 'vitest';
-import { followFailovers } from './follow-failovers.ts';
+import { followFailovers } from './resolver.ts';
 
 /** After a stall, the process sees the hold and the promotion together. */
 const stalled: FailoverPhases = { selectedAt: 0, heldAt: 1, promotedAt: 1 };

@@ -2,17 +2,17 @@ import { expect, it, vi } from 'vitest';
 import { layouts } from '../layout/layout.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
 import { createJournal, type Journal } from '../journal/journal.ts';
-import { Replayer } from './replayer.ts';
+import { Purger } from './purger.ts';
 
 const call = { prefix: 'n::', sequence: 1 };
 
-function createReplayer(
+function createPurger(
   journal: Journal,
   request: (command: string[]) => Promise<unknown>,
   onRejected: (error: Error) => void = () => {},
-): Replayer {
+): Purger {
   const queue = { request } as unknown as RequestQueue;
-  return new Replayer({
+  return new Purger({
     queue,
     journal,
     layout: layouts.keyv('::'),
@@ -22,7 +22,7 @@ function createReplayer(
   });
 }
 
-it('a replay reads the journal once, and ends although further writes fail during each round trip', async () => {
+it('a purge reads the journal once, and ends although further writes fail during each round trip', async () => {
   const journal = createJournal({ maxKeys: 10_000, windowMs: 1000 }, () => false);
   for (let id = 0; id < 1200; id++) journal.stale.add(`n::${id}`, call);
   const take = vi.spyOn(journal.stale, 'deletableKeys');
@@ -32,14 +32,14 @@ it('a replay reads the journal once, and ends although further writes fail durin
     if (++requests < 100) journal.stale.add(`n::later:${requests}`, call);
     return 0;
   };
-  const replayer = createReplayer(journal, request);
-  expect([await replayer.replay(), requests, replayer.count]).toEqual(['done', 3, 1200]);
+  const purger = createPurger(journal, request);
+  expect([await purger.purge(), requests, purger.count]).toEqual(['done', 3, 1200]);
   expect(take).toHaveBeenCalledOnce();
   expect(await journal.stale.includes('n::later:1')).toBe(true);
 });
 
 it('a recovery with an empty journal fails on a replica, whose values may be stale', async () => {
-  const replayer = createReplayer(
+  const purger = createPurger(
     createJournal({ maxKeys: 10, windowMs: 1000 }, () => false),
     async ([, key]) => {
       throw new Error(
@@ -47,14 +47,14 @@ it('a recovery with an empty journal fails on a replica, whose values may be sta
       );
     },
   );
-  expect(await replayer.replay({ probe: true })).toBe('failed');
+  expect(await purger.purge({ probe: true })).toBe('failed');
 });
 
 it('reports a stale key that the user may not delete', async () => {
   const journal = createJournal({ maxKeys: 10, windowMs: 1000 }, () => false);
   journal.stale.add('n::a', call);
   const onRejected = vi.fn<(error: Error) => void>();
-  await createReplayer(journal, () => Promise.reject(new Error('NOPERM no access')), onRejected).replay();
+  await createPurger(journal, () => Promise.reject(new Error('NOPERM no access')), onRejected).purge();
   expect(onRejected.mock.calls).toMatchObject([[{ code: 'AUTH_REFUSED' }]]);
   expect(journal.stale.size).toBe(0);
 });
@@ -62,24 +62,24 @@ it('reports a stale key that the user may not delete', async () => {
 it('leaves a key alone while it is being written', async () => {
   const journal = createJournal({ maxKeys: 10, windowMs: 1000 }, () => false);
   const request = vi.fn<(command: string[]) => Promise<number>>().mockResolvedValue(0);
-  const replayer = createReplayer(journal, request);
+  const purger = createPurger(journal, request);
   journal.stale.beginWrite('n::a');
   journal.stale.add('n::a', call);
-  await replayer.replay({ probe: true });
+  await purger.purge({ probe: true });
   journal.stale.endWrite('n::a');
-  await replayer.replay({ probe: true });
+  await purger.purge({ probe: true });
   expect(request.mock.calls.map(([[, key]]) => key)).toEqual(['switchmaster:probe', 'n::a']);
 });
 
-it('keeps a key whose replay has failed, and records one that it has deleted for the next failover', async () => {
+it('keeps a key whose purge has failed, and records one that it has deleted for the next failover', async () => {
   const journal = createJournal({ maxKeys: 10, windowMs: 1000 }, () => false);
   const request = vi
     .fn<() => Promise<number>>()
     .mockRejectedValueOnce(new Error('Closed'))
     .mockResolvedValue(1);
-  const replayer = createReplayer(journal, request);
+  const purger = createPurger(journal, request);
   journal.stale.add('n::a', call);
-  expect([await replayer.replay(), journal.stale.size]).toEqual(['failed', 1]);
-  expect([await replayer.replay(), journal.stale.size]).toEqual(['done', 0]);
+  expect([await purger.purge(), journal.stale.size]).toEqual(['failed', 1]);
+  expect([await purger.purge(), journal.stale.size]).toEqual(['done', 0]);
   expect(journal.recent.after(0).deletes).toEqual([['n::a', call]]);
 });

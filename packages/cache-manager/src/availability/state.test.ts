@@ -1,8 +1,17 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Gate } from '../redis/gate.ts';
-import { gateOf } from './gate-of.ts';
-import { breakerStateOf, initial, type Availability, type State } from './state.ts';
-import { nextTickAt, step, type Input } from './step.ts';
+import {
+  breakerStateOf,
+  gateOf,
+  initial,
+  nextTickAt,
+  step,
+  transitions,
+  type Availability,
+  type Input,
+  type State,
+} from './state.ts';
 
 const settings = { failures: 3, retryMs: 500, maxRetryMs: 2000 };
 
@@ -51,7 +60,7 @@ const histories: Record<string, History> = {
     [1000, 'hold-for-replicas', 'recovering'],
     [1005, 'recovered', 'few-replicas'],
     [1006, 'prepare', 'few-replicas'],
-    [6000, 'release', 'serving; replay'],
+    [6000, 'release', 'serving; purge'],
   ],
   'a hold for replicas ends a hold of all traffic': [
     [0, 'hold', 'held'],
@@ -61,7 +70,7 @@ const histories: Record<string, History> = {
   'no hold follows the first event': [
     [0, 'prepare', 'preparing until 500'],
     [100, 'prepare', 'preparing until 500'],
-    [500, 'tick', 'serving; replay'],
+    [500, 'tick', 'serving; purge'],
   ],
   'no hold follows the first event, and the connection is lost meanwhile': [
     [0, 'prepare', 'preparing until 500'],
@@ -160,6 +169,39 @@ describe('step()', () => {
 
   it('returns the same object if nothing changes', () => {
     expect(step(initial, 'success', 0, settings)[0]).toBe(initial);
+  });
+});
+
+describe('the table of transitions', () => {
+  const declared = new Set(
+    Object.entries(transitions).flatMap(([from, all]) => all.map((to) => `${from} ${to}`)),
+  );
+
+  it('has exactly those that step() can make', () => {
+    const inputs = new Set(Object.values(histories).flatMap((history) => history.map(([, input]) => input)));
+    const made = new Set<string>();
+    const reached = new Map([[JSON.stringify(initial), initial]]);
+    // Only these two times occur, so the states are finite.
+    for (const current of reached.values()) {
+      for (const [next] of [0, 10_000].flatMap((now) =>
+        [...inputs].map((input) => step(current, input, now, settings)),
+      )) {
+        reached.set(JSON.stringify(next), next);
+        if (next.state.name !== current.state.name) made.add(`${current.state.name} ${next.state.name}`);
+      }
+    }
+    expect([inputs.size, made]).toEqual([18, declared]);
+  });
+
+  it('is drawn in the architecture page', () => {
+    const page = readFileSync(new URL('../../../../docs/internals/architecture.md', import.meta.url), 'utf8');
+    const diagram = page.split('```').find((block) => block.includes('the breaker is closed')) ?? '';
+    const namesOf = (node = ''): string[] =>
+      node === 'closed' ? ['serving', 'preparing', 'few-replicas'] : [node.replace('_', '-')];
+    const drawn = [...diagram.matchAll(/(\w+) --> (\w+)/g)].flatMap(([, from, to]) =>
+      namesOf(from).flatMap((one) => namesOf(to).map((other) => `${one} ${other}`)),
+    );
+    expect(new Set(drawn)).toEqual(declared);
   });
 });
 
