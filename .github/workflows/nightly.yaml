@@ -27,12 +27,16 @@ jobs:
           day=$(($(date +%s) / 86400))
           echo "SEED=${day}0000" >>"$GITHUB_ENV"
       - run: .ci/run --all --seed="$SEED" --against-release faults
+      - name: The model of the cache store
+        if: ${{ !cancelled() }}
+        run: MODEL_SEED="$SEED" MODEL_OPERATIONS=200000 npx --yes pnpm@12 test packages/cache-manager/test/model
       - name: How to replay a finding
         if: failure()
         run: |
           tee -a "$GITHUB_STEP_SUMMARY" <<EOF
           Check out $GITHUB_SHA. To replay:
           - a finding of the model or the explorer, run the command that the log prints with it. For the step explorer-valkey, add --server valkey-9.
+          - a finding of the store's model: MODEL_SEED=N npx --yes pnpm@12 test packages/cache-manager/test/model, with the seed that the log prints
           - episode N of chaos: npx --yes pnpm@12 chaos --seed $SEED --first N --episodes 1
           - the whole run: .ci/run --all --seed=$SEED --against-release faults
           EOF
