@@ -184,6 +184,7 @@ describe('an error', () => {
   it('names the responsible variable in a connection error', async () => {
     const input = { SWITCHMASTER_SENTINEL_TLS: '1', SWITCHMASTER_TIMEOUT_MS: '200' };
     const { stderr } = await runProgram(flags, { env: input });
-    expect(stderr).toMatch(/no TLS handshake .*remove SWITCHMASTER_SENTINEL_TLS\.$/m);
+    // A plaintext server ignores the handshake or replies with an error, depending on its version.
+    expect(stderr).toMatch(/(no TLS handshake|does not use TLS) .*remove SWITCHMASTER_SENTINEL_TLS\.$/m);
   });
 });
