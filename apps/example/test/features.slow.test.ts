@@ -15,7 +15,7 @@ const tsc = createRequire(import.meta.url)
 const nestCompilerOptions = {
   module: 'nodenext',
   moduleResolution: 'nodenext',
-  target: 'ES2023',
+  target: 'ES2025',
   isolatedModules: true,
   declaration: true,
   experimentalDecorators: true,

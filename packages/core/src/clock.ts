@@ -35,7 +35,7 @@ export function immediate(run: () => void): NodeJS.Immediate {
 }
 
 /**
- * A time can have passed before its timer is set, and newer versions of Node.js warn of a negative delay. A delay above
+ * A time can have passed before its timer is set, and Node.js warns of a negative delay. A delay above
  * the maximum would become 1 ms.
  */
 function startTimer(delayMs: number, run: () => void): NodeJS.Timeout {

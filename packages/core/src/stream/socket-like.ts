@@ -8,9 +8,6 @@ import { SwitchmasterError } from '../errors.ts';
 /** Emitted instead of `finish` if some of what was written could not be sent. */
 export const unfinished: unique symbol = Symbol('unfinished');
 
-/** Older versions of Node.js lack this method. */
-type NewerSocket = Socket & { setTypeOfService?(tos: number): unknown };
-
 /** The members of `net.Socket`, for a stream whose sockets change. */
 export abstract class SocketLike extends Duplex {
   announcedAddress: NodeAddress | undefined;
@@ -130,9 +127,10 @@ export abstract class SocketLike extends Duplex {
   }
 
   protected configureSockets(): this {
-    for (const socket of this.sockets as readonly NewerSocket[]) {
+    for (const socket of this.sockets) {
       socket[this.#isRef ? 'ref' : 'unref']();
       if (this.#keepAlive) socket.setKeepAlive(...this.#keepAlive);
+      // Deno lacks this method.
       if (this.#typeOfService !== undefined) socket.setTypeOfService?.(this.#typeOfService);
     }
     return this;

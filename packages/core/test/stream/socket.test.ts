@@ -174,15 +174,8 @@ describe('the type of service', () => {
   test('is set on the current socket, and on the next one', async () => {
     const { stream, send } = rawClient(resolver, { reconnect: true });
     const subject = stream as unknown as WithTos;
-    const set = vi.fn<(this: Socket, tos: number) => void>();
-    // Not a spy, because older versions of Node.js lack the method.
-    const original: unknown = Reflect.get(Socket.prototype, 'setTypeOfService');
-    Reflect.set(Socket.prototype, 'setTypeOfService', set);
-    onTestFinished(() => {
-      if (original) Reflect.set(Socket.prototype, 'setTypeOfService', original);
-      else Reflect.deleteProperty(Socket.prototype, 'setTypeOfService');
-    });
-    const lastCall = (): unknown[] => [set.mock.contexts.at(-1)?.localPort, set.mock.lastCall];
+    using set = vi.spyOn(Socket.prototype, 'setTypeOfService');
+    const lastCall = (): unknown[] => [(set.mock.contexts.at(-1) as Socket).localPort, set.mock.lastCall];
 
     const id = (await send('CLIENT ID')).slice(1);
     expect([subject.getTypeOfService(), set.mock.calls]).toEqual([0, []]);
