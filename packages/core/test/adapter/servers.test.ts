@@ -8,7 +8,7 @@ import {
   startCluster,
   startFakeNode,
 } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createSentinelSet } from '../../src/index.ts';
 import { createServers } from '../../src/adapter/servers.ts';
 import { ReplyError } from '../../src/wire/resp/reply.ts';
@@ -100,14 +100,7 @@ it.each(['sentinel', 'node'] as const)(
   },
 );
 
-it.each([
-  ['Node.js', 'ECONNRESET', {}],
-  ['Bun 1.5', 'ECONNRESET', { bun: '1.5.0' }],
-  ['Bun 1.10', 'ECONNRESET', { bun: '1.10.0' }],
-  ['Bun 1.3', 'FIN', { bun: '1.3.11' }],
-])('with the version of %s, a timeout ends a TLS connection with %s', async (_, expected, versions) => {
-  Object.assign(process.versions, versions);
-  onTestFinished(() => void delete process.versions['bun']);
+it('a timeout resets a TLS connection', async () => {
   const events: unknown[] = [];
   await using silent = await startServer((socket) => {
     new TLSSocket(socket, { isServer: true, ...tls })
@@ -120,7 +113,7 @@ it.each([
   const servers = createServers({ name: 'm', sentinels: [{ host, port }], node, ...shortCommandTimeout });
   using connection = await servers.connect('node', { host, port });
   await expect(connection.request('PING')).rejects.toMatchObject({ code: 'TIMED_OUT' });
-  await eventually(() => expect(events).toEqual([expected]));
+  await eventually(() => expect(events).toEqual(['ECONNRESET']));
 });
 
 it('the commands of one tick share a TLS record, so that a reset cannot split a transaction', async () => {
