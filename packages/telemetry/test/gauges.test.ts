@@ -57,6 +57,19 @@ test.each(Object.entries(exporters))(
   },
 );
 
+test.each(Object.entries(exporters))('%s does not time the first master as a failover', async (_, create) => {
+  await using master = await startFakeNode({ host: loopback });
+  await using sentinel = await startFakeSentinel({ master });
+  await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
+  const exporter = create();
+  exporter.report(resolver);
+  await resolver.master();
+  const counted = [...(await exporter.scrape())].filter(
+    ([series, value]) => /_(total|count)\{/.test(series) && value > 0,
+  );
+  expect(counted).toEqual([[expect.stringMatching(/^switchmaster_switches_total.*"discovery"/), 1]]);
+});
+
 test('OpenTelemetry gets -1 for an unknown loss, because not every exporter can send NaN', async () => {
   const [{ resolver, emit }, exporter] = [createFakeResolver(), exporters.OpenTelemetry()];
   exporter.report(resolver);

@@ -21,6 +21,8 @@ export function countEvents(resolver: Resolver, backend: Backend): () => void {
   const cleanups = [
     resolver.on('switch', ({ reason, phases }) => {
       switches.add({ ...name, reason }, 1);
+      // Finding the first master is no failover, and its stage of 0 s would lower the average.
+      if (reason === 'discovery') return;
       for (const [stage, seconds] of stageDurations(phases)) {
         if (stage === 'hold') held.record(name, seconds);
         stages.record({ ...name, stage }, seconds);
