@@ -1,7 +1,6 @@
 import { clock } from '../clock.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
-import { urgent } from '../redis/request.ts';
 import { isForbidden, isFromWorkingMaster } from '../redis/server-errors.ts';
 import { evidenceOf, parsePosition, type Checkpoint, type Position } from './checkpoints.ts';
 import { compare, judgeUnnamed, judgeWrites, repeatInvalidations, type Comparison } from './lost-changes.ts';
@@ -109,7 +108,7 @@ export class LossDetector {
     if (comparisons.length === 0) return true;
     const { journal, queue, timeoutMs } = this.#options;
     const commands = comparisons.map(({ key }) => ['GET', key]);
-    const replies = await queue.requestAll(commands, timeoutMs, urgent).catch(() => undefined);
+    const replies = await queue.requestAll(commands, timeoutMs, 'urgent').catch(() => undefined);
     if (!replies || replies.some((reply) => reply instanceof Error && !isFromWorkingMaster(reply)))
       return false;
     for (const [at, comparison] of comparisons.entries()) compare(journal, comparison, replies[at]);
@@ -163,7 +162,7 @@ export class LossDetector {
     const command = this.#isInfoDenied ? ['PING'] : ['INFO', 'replication'];
     let reply: unknown;
     try {
-      reply = await queue.request(command, timeoutMs, { isUrgent });
+      reply = await queue.request(command, timeoutMs, isUrgent ? 'urgent' : 'ordinary');
     } catch (error) {
       if (!isFromWorkingMaster(error)) return 'unavailable';
       this.#isInfoDenied ||= isForbidden(error);

@@ -45,10 +45,10 @@ function sending(
   change: (send: (command: Command) => Promise<unknown>, command: Command) => Promise<unknown>,
 ): () => void {
   return () =>
-    wrap(RequestQueue.prototype, 'request', (request, command, timeoutMs, options) =>
-      isSingle(command) && command[0] === name && !options
+    wrap(RequestQueue.prototype, 'request', (request, command, timeoutMs, priority) =>
+      isSingle(command) && command[0] === name && priority === undefined
         ? change((changed) => request(changed, timeoutMs), command)
-        : request(command, timeoutMs, options),
+        : request(command, timeoutMs, priority),
     );
 }
 
@@ -82,7 +82,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     violation: oldValue,
   },
   'waiting requests overtake each other': {
-    plant: () => wrap(WaitingRequests.prototype, 'take', (take, kind) => take(kind).toReversed()),
+    plant: () => wrap(WaitingRequests.prototype, 'take', (take, priority) => take(priority).toReversed()),
     violation: /ran after \[|returned an old value/,
   },
   'a planned failover does not suspend the timeouts': {
