@@ -19,6 +19,7 @@ const targets = {
       'address',
       'topology/**/*',
       'engine/**/*',
+      'commands/harmful-resends',
       'connection/reply-check',
       'connection/reply-gate',
       'event-loop/poll-clock',
@@ -29,6 +30,7 @@ const targets = {
     tests: [
       'src/address',
       'src/topology/**/*',
+      'src/commands/harmful-resends',
       'src/connection/reply-gate',
       'src/event-loop/poll-clock',
       'src/resolver/{followers,sharing-key}',
