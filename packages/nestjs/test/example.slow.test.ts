@@ -19,6 +19,7 @@ import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { getRedisToken, getResolverToken } from '../src/index.ts';
+import { LogCollector } from './applications.ts';
 import { examples, loadApplication, page, runFile, type ExampleApplication } from './example-page.ts';
 
 const variables = parseEnv(/^```ini\n([^]*?)^```$/m.exec(page)?.[1] ?? '');
@@ -58,7 +59,9 @@ async function startServers(options: ClusterOptions): Promise<Cluster> {
 }
 
 async function listen({ AppModule }: ExampleApplication): Promise<INestApplication> {
-  const testing = await Test.createTestingModule({ imports: [AppModule] }).compile();
+  const testing = await Test.createTestingModule({ imports: [AppModule] })
+    .setLogger(new LogCollector())
+    .compile();
   const app = testing.createNestApplication({ logger: false });
   onTestFinished(() => app.close());
   await app.listen(0, '127.0.0.1');
@@ -184,6 +187,7 @@ test("the page's failover test passes", async () => {
   await runFile('src/failover.spec.ts', (code) =>
     code
       .replaceAll(/^import (.*) from '(?:vitest|\.\/app\.module\.js)'/gm, 'const $1 = fromTest')
+      .replace('abortOnError: false', '$&, logger: false')
       .replace('startCluster()', `startCluster(${JSON.stringify(secured)})`),
   );
   expect(bodies).toHaveLength(1);
