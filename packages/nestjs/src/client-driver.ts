@@ -48,6 +48,12 @@ export function unappliedNamesOf(options: object): UnappliedNames {
   return { resolverNames: resolverNamesIn(options) };
 }
 
+/** Lets a shutdown wait for a built-in driver's client, whose `close()` drops the queued commands while it reconnects. */
+export interface Reconnects<Client extends object = object> {
+  /** Settles when the client is no longer trying to connect. */
+  untilReconnected?(client: Client): Promise<void>;
+}
+
 const methods = ['create', 'connect', 'onError', 'close', 'destroy'] as const;
 
 export function isClientDriver(value: unknown): value is ClientDriver {

@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events';
 import { setImmediate as nextIteration } from 'node:timers/promises';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { Redis as Valkey } from 'iovalkey';
@@ -6,6 +7,7 @@ import { getRedisToken, SwitchmasterModule, type ClientDriver } from '../src/ind
 import { ioredis } from '../src/ioredis/index.ts';
 import { nodeRedis, nodeRedisPool } from '../src/node-redis/index.ts';
 import { start, type Application } from './applications.ts';
+import { libraries } from './libraries.ts';
 
 interface Client {
   incr(key: string): Promise<number>;
@@ -78,3 +80,17 @@ describe.each<[string, ClientDriver]>([
     expect(await Promise.all(writes)).toEqual(Array(10).fill('rejected'));
   });
 });
+
+test.each(libraries)(
+  'after a connection reset, shutdown waits for the queued writes of $name',
+  async (library) => {
+    const [app, client] = await open(library.driver(), neverMs);
+    const master = await cluster.master();
+    const lost = Promise.withResolvers<void>();
+    (client as Client & EventEmitter).once('reconnecting', () => lost.resolve());
+    const reset = master.command('CLIENT', 'KILL', 'TYPE', 'normal');
+    await lost.promise;
+    const [count] = await Promise.all([client.incr(library.name), app.close(), reset]);
+    expect(count).toBe(1);
+  },
+);

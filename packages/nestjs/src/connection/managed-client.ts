@@ -1,6 +1,7 @@
 import { SwitchmasterError, type Resolver } from '@switchmaster/core';
-import type { ClientDriver } from '../client-driver.ts';
+import type { ClientDriver, Reconnects } from '../client-driver.ts';
 import { withTimeout } from '../timeout.ts';
+import { hasUsableMaster } from './shutdown.ts';
 
 /** The maximum wait for `destroy()`, which normally takes a few milliseconds. */
 const destroyTimeoutMs = 1000;
@@ -11,11 +12,13 @@ export class ManagedClient {
   /** Resolves when the client is ready. Rejects if it never will be, for example with a wrong password. */
   connected: Promise<unknown>;
   lastError: unknown;
-  readonly #driver: ClientDriver;
+  readonly #driver: ClientDriver & Reconnects;
+  readonly #resolver: Resolver;
   readonly #onError: (error: unknown) => void;
 
   constructor(driver: ClientDriver, resolver: Resolver, onError: (error: unknown) => void) {
     this.#driver = driver;
+    this.#resolver = resolver;
     this.#onError = onError;
     this.instance = driver.create(resolver);
     const rejected = new Promise<never>((_, reject) => {
@@ -42,7 +45,7 @@ export class ManagedClient {
   /** Closes the client gracefully. Rejects after `timeoutMs`. */
   async close(timeoutMs: number): Promise<void> {
     const timeoutError = (): Error => new Error(`The client did not close within ${timeoutMs} ms.`);
-    await withTimeout(this.#driver.close(this.instance), timeoutMs, timeoutError);
+    await withTimeout(this.#drain(), timeoutMs, timeoutError);
   }
 
   async destroy(): Promise<void> {
@@ -53,6 +56,13 @@ export class ManagedClient {
     } catch {
       // Shutdown must continue, and there is nothing left to try.
     }
+  }
+
+  async #drain(): Promise<void> {
+    // After a connection reset, the client is about to send its queued commands. In an outage, it is not.
+    if (this.#driver.untilReconnected && hasUsableMaster(this.#resolver.topology))
+      await this.#driver.untilReconnected(this.instance);
+    await this.#driver.close(this.instance);
   }
 }
 

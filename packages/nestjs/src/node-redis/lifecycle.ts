@@ -1,7 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RedisClientType } from 'redis';
 
-const fullQueueRetryMs = 10;
+const recheckMs = 10;
+
+export async function untilReconnected(client: RedisClientType): Promise<void> {
+  while (client.isOpen && !client.isReady) await sleep(recheckMs);
+}
 
 /**
  * Closes the client after its pending commands have finished. `client.close()` is avoided, because in node-redis 5 it
@@ -9,7 +13,7 @@ const fullQueueRetryMs = 10;
  */
 export async function close(client: RedisClientType): Promise<void> {
   // The reply to PING arrives after those of all earlier commands.
-  while (client.isReady && !(await tryPing(client))) await sleep(fullQueueRetryMs);
+  while (client.isReady && !(await tryPing(client))) await sleep(recheckMs);
   destroy(client);
 }
 
