@@ -56,7 +56,7 @@ const replacements: Readonly<Record<string, object>> = {
 };
 
 /** These reach neither the network nor the clock. */
-const harmless = /^node:(async_hooks|crypto|diagnostics_channel|events|fs|stream|util|util\/types)$/;
+const harmless = /^node:(async_hooks|crypto|diagnostics_channel|events|fs|stream|util|util\/types|v8)$/;
 
 function load(name: string): unknown {
   const found: unknown = harmless.test(name) ? createRequire(import.meta.url)(name) : replacements[name];
