@@ -146,25 +146,25 @@ describe('TLS to a plain port', () => {
   it.each([
     ['sentinels', { sentinel: { tls: true } }, 'SENTINELS_UNREACHABLE', 'sentinel'],
     ['nodes', { node: { tls: true } }, 'MASTER_UNREACHABLE', 'node'],
-  ])(
-    'of %s times out with a hint, because Redis waits for the rest of a command',
-    async (_, options, code, kind) => {
-      await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
-      await using resolver = fastResolver({
-        sentinels: cluster.sentinels,
-        ...options,
-        connectTimeoutMs: 200,
-      });
-      await eventually(() =>
-        expect(resolver.master(expiredSignal())).rejects.toMatchObject({
-          code,
-          message: expect.stringContaining(
-            `no TLS handshake within 200 ms. It may be overloaded. If the port does not use TLS, remove \`${kind}.tls\``,
-          ) as string,
-        }),
+  ])('of %s fails with a hint', async (_, options, code, kind) => {
+    await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+    await using resolver = fastResolver({
+      sentinels: cluster.sentinels,
+      ...options,
+      connectTimeoutMs: 200,
+    });
+    // Most servers wait for the rest of a command. Valkey 9.2 replies with an error.
+    const timeout = `^${code} .*no TLS handshake within 200 ms. It may be overloaded. If the port does not use TLS,`;
+    const reply = '^PROTOCOL_ERROR .*does not use TLS on this port. Use its TLS port, or';
+    await eventually(async () => {
+      const error = (await resolver
+        .master(expiredSignal())
+        .catch((cause: unknown) => cause)) as NodeJS.ErrnoException;
+      expect(`${error.code} ${error.message}`).toMatch(
+        new RegExp(`(${timeout}|${reply}) remove \`${kind}.tls\``),
       );
-    },
-  );
+    });
+  });
 
   it('of a server that replies is reported', async () => {
     await using server = await startServer((socket) => socket.write('-ERR what?\r\n'));
