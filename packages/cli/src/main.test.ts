@@ -9,3 +9,17 @@ it.each(['', ...commands])('the help of "switchmaster %s" fits 80 columns', asyn
   expect(stdout).toContain('Usage:');
   expect(stdout.split('\n').filter((line) => line.length > 80)).toEqual([]);
 });
+
+it.each([
+  [['doctor', 'redis://:s3 cret@s1'], 'got 1: redis://...'],
+  [['doctor', 's1:6380,password=s3cret,ssl=True'], 'got 1: s1:6380,password=...'],
+  [['doctor', '--uri=redis://:s3cret@s1'], "unknown option '--uri=redis://...'"],
+  [['doctor', '--password=s3cret'], "unknown option '--password=...'"],
+  [['switchover', '--to=redis://:s3cret@s1'], "argument 'redis://...' is invalid"],
+  [['redis://:s3cret@s1'], "unknown command 'redis://...'"],
+])('the error for %j does not show the password', async (argv, message) => {
+  const { stdout, stderr } = await runProgram([...argv, '--json']);
+  expect(stderr).toContain(message);
+  expect(stdout).toContain(message);
+  expect(stdout + stderr).not.toContain('cret');
+});

@@ -5,7 +5,7 @@ import { registerCompletion } from './commands/completion/command.ts';
 import type { Context } from './terminal/context.ts';
 import { registerDoctor } from './commands/doctor/command.ts';
 import { registerDrill } from './commands/drill/command.ts';
-import { errorJson, exitCodeOf, messageOf } from './terminal/errors.ts';
+import { errorJson, exitCodeOf, messageOf, withoutPasswords } from './terminal/errors.ts';
 import { exitCodes, type ExitCode } from './terminal/exit-code.ts';
 import { registerGuard } from './commands/guard/command.ts';
 import { hasColors, helpWidth } from './terminal/output.ts';
@@ -28,7 +28,7 @@ Connection settings come from flags, then the environment, then a config file.
 "switchmaster doctor --help" lists the flags.`;
 
 /** Builds the program. Each command lives in its own folder. */
-export function createProgram(context: Context): Command {
+export function createProgram(context: Context, argv: readonly string[] = []): Command {
   const program = new Command('switchmaster')
     .description('Diagnose and operate Redis and Valkey Sentinel deployments.')
     .version(version, '-V, --version', 'print the version')
@@ -37,6 +37,7 @@ export function createProgram(context: Context): Command {
     .configureOutput({
       writeOut: (text) => context.stdout.write(text),
       writeErr: (text) => context.stderr.write(text),
+      outputError: (text, write) => write(withoutPasswords(text, argv)),
       getOutHelpWidth: () => helpWidth,
       getErrHelpWidth: () => helpWidth,
       getOutHasColors: () => hasColors(context.stdout, context.env),
@@ -64,12 +65,13 @@ export function createProgram(context: Context): Command {
 /** Runs one command line. Never throws, and never exits the process. */
 export async function run(argv: readonly string[], context: Context): Promise<ExitCode> {
   try {
-    await createProgram(context).parseAsync(normalizeHelpFlag(argv), { from: 'user' });
+    await createProgram(context, argv).parseAsync(normalizeHelpFlag(argv), { from: 'user' });
     return context.exitCode;
   } catch (error) {
     const exitCode = exitCodeOf(error, context.signal);
     if (exitCode === exitCodes.ok) return exitCode;
-    const message = messageOf(error, context);
+    const message =
+      error instanceof CommanderError ? withoutPasswords(error.message, argv) : messageOf(error, context);
     // Commander has printed its own error already.
     if (!(error instanceof CommanderError) && exitCode !== exitCodes.interrupted)
       context.stderr.write(`error: ${printable(message)}\n`);

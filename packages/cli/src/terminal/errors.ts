@@ -35,6 +35,14 @@ export function messageOf(error: unknown, context: Pick<Context, 'translate' | '
   return isUnreachable && context.unreachableHint ? `${message} ${context.unreachableHint}` : message;
 }
 
+/** Commander quotes the argument that it rejects, which may be a URL or a connection string. */
+export function withoutPasswords(message: string, argv: readonly string[]): string {
+  return argv.reduce((text, arg) => {
+    const [secret, start] = /(:\/\/|password=).+/is.exec(arg) ?? [];
+    return secret === undefined ? text : text.replaceAll(secret, `${start}...`);
+  }, message);
+}
+
 /** The `--json` output for an error. `code` is one of core's codes, `USAGE`, `INTERRUPTED` or `FAILED`. */
 export function errorJson(error: unknown, message: string, interrupt: AbortSignal): object {
   return { error: { code: codeOf(error, interrupt), message: message.replace(/^error: /, '') } };
