@@ -20,7 +20,7 @@ export class RecentKeys<Value> {
   set(key: string, value: Value): void {
     this.#current.set(key, value);
     if (this.#current.size < this.#max) return;
-    if (this.#onEvict) for (const [name, entry] of this.#older()) this.#onEvict(name, entry);
+    if (this.#onEvict) this.#forEachOlder(this.#onEvict);
     this.#previous = this.#current;
     this.#current = new Map();
   }
@@ -36,10 +36,13 @@ export class RecentKeys<Value> {
   }
 
   entries(): [key: string, value: Value][] {
-    return [...this.#older(), ...this.#current];
+    return [...this.#previous].filter(([key]) => !this.#current.has(key)).concat([...this.#current]);
   }
 
-  *#older(): Generator<[string, Value]> {
-    for (const entry of this.#previous) if (!this.#current.has(entry[0])) yield entry;
+  /** An iterator would allocate two objects for each key. */
+  #forEachOlder(visit: (key: string, value: Value) => void): void {
+    this.#previous.forEach((value, key) => {
+      if (!this.#current.has(key)) visit(key, value);
+    });
   }
 }

@@ -19,11 +19,12 @@ export function sendPipeline(
   commands: readonly Command[],
   listener: PipelineListener,
 ): void {
-  const replies: unknown[] = [];
+  // At its full length, because growing would copy it.
+  const replies: unknown[] = commands.map(() => undefined);
   let missing = commands.length;
   let failures = 0;
   if (missing === 0) queueMicrotask(() => listener.done(replies));
-  for (const [at, command] of commands.entries()) {
+  commands.forEach((command, at) => {
     const onReply = (reply: unknown): void => {
       replies[at] = reply;
       listener.progress(command, reply);
@@ -33,5 +34,5 @@ export function sendPipeline(
       if (isServerError(error)) onReply(error);
       else if (++failures === 1) listener.failed(error);
     });
-  }
+  });
 }
