@@ -63,7 +63,7 @@ export interface SentinelEvent {
 /** A replaced master still reports the role `master`. */
 export interface StaleMasterEvent {
   readonly name: string;
-  /** The old master. It still accepts writes, which will be lost. */
+  /** The old master. If it accepts writes from other clients, they are lost. */
   readonly address: NodeAddress;
   readonly master: NodeAddress;
   /** The time since clients moved away from it, or since it came back if it was down, in milliseconds. */
