@@ -1,7 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseExamples, runExample, type Example } from '@switchmaster/test-support/readme';
+import { runExample } from '@switchmaster/test-support/readme';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { blocksOf, readPage } from './documented-servers.ts';
@@ -24,13 +24,6 @@ async function blockWith(page: string, text: string): Promise<string> {
 async function outputOf(code: string, { sentinels } = cluster): Promise<readonly string[]> {
   return (await runExample({ heading: '', code, expectedOutput: [] }, { from, sentinels })).output;
 }
-
-test('the handler of serverless.md counts its calls', async () => {
-  const [example] = parseExamples(await readPage('serverless')) as [Example];
-  const append = 'console.log(await handler(), await handler()); await redis.quit();';
-  const { output } = await runExample(example, { from, sentinels: cluster.sentinels, append });
-  expect(output).toEqual(['1 2']);
-});
 
 test('the resolver of options.md reads its options from the environment', async () => {
   vi.stubEnv('REDIS_SENTINELS', cluster.sentinelHandles.map(({ address }) => address).join(','));

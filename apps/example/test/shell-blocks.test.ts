@@ -33,12 +33,12 @@ test('the CA variables of options.md reach the master over TLS, with the passwor
   expect((await resolver.master()).port).toBe((await cluster.master()).port);
 });
 
-test('the esbuild command of serverless.md bundles ioredis into an ES module that loads', async () => {
+test('the esbuild command of clients.md bundles ioredis into an ES module that loads', async () => {
   const cwd = await tempFolder();
   await writeFile(join(cwd, 'app.js'), "import { Redis } from 'ioredis'; console.log(typeof Redis);");
   const modules = join(import.meta.dirname, '../node_modules');
   const env = { NODE_PATH: modules, PATH: [join(modules, '.bin'), process.env['PATH']].join(delimiter) };
-  await run('sh', ['-ec', commandsWith(await readPage('serverless'), 'esbuild')], { cwd, env });
+  await run('sh', ['-ec', commandsWith(await readPage('clients'), 'esbuild')], { cwd, env });
   const { stdout } = await run(process.execPath, ['app.mjs'], { cwd });
   expect(stdout).toBe('function\n');
 });

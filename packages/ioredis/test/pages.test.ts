@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { joinFiles, parseExamples, runExample, type Example } from '@switchmaster/test-support/readme';
+import { joinFiles, parseExamples, runExample } from '@switchmaster/test-support/readme';
 import {
   eventually,
   startCluster,
@@ -33,8 +33,8 @@ async function missingOutput(page: string, sentinels: readonly Address[]): Promi
   return missing;
 }
 
-test.each(['migrate', 'durable'])('the examples of %s.md run', async (page) => {
-  expect(await missingOutput(await read(page), cluster.sentinels)).toEqual([]);
+test('the examples of migrate.md run', async () => {
+  expect(await missingOutput(await read('migrate'), cluster.sentinels)).toEqual([]);
 });
 
 test('the producer of production.md times out if it starts without Redis, and recovers', async () => {
@@ -58,20 +58,40 @@ test('the producer of production.md times out if it starts without Redis, and re
   await eventually(() => queue.add('letter', {}));
 });
 
-test('the lock of durable.md waits for the replicas, and keeps its owner when the master crashes', async () => {
-  await using own = await startCluster({ replicas: 2, sentinels: 1 });
-  const example = parseExamples(await read('durable')).find(({ heading }) => heading.includes('lock'));
-  const { exports } = await runExample(example as Example, {
-    from: import.meta.url,
-    sentinels: own.sentinels,
-    without: 'await redis.quit();',
-    append: 'export { redis, withLock };',
-  });
-  const { redis, withLock } = exports as {
-    redis: Redis;
-    withLock: (key: string, work: () => Promise<string>) => Promise<string>;
-  };
+type WithLock = (key: string, work: () => Promise<string>) => Promise<string>;
+
+/** Loads the lock of production.md, on a client like that of the page. */
+async function lockRecipe({ sentinels }: Cluster): Promise<WithLock> {
+  const example = joinFiles(await read('production'), ['lock']);
+  const client = `import { createRedis } from '@switchmaster/ioredis';
+    export const redis = createRedis({ name: 'mymaster', sentinels: ['s1:26379'] }, { durable: true });
+    redis.on('error', () => {});`;
+  const code = `${client}\n${example.code}`;
+  const { exports } = await runExample({ ...example, code }, { from: import.meta.url, sentinels });
+  const { redis, withLock } = exports as { redis: Redis; withLock: WithLock };
   onTestFinished(() => redis.disconnect());
+  return withLock;
+}
+
+test('the lock of production.md is free again if its release meets a crash', async () => {
+  await using own = await startCluster({ replicas: 2, sentinels: 1 });
+  const withLock = await lockRecipe(own);
+  const master = await own.master();
+
+  const result = withLock('lock', async () => {
+    await master.command('CLIENT', 'PAUSE', '60000', 'WRITE');
+    return 'done';
+  });
+  await eventually(async () => expect(await master.command('CLIENT', 'LIST')).toMatch(/flags=b .* cmd=eval/));
+  await own.kill(master);
+
+  expect(await result).toBe('done');
+  expect(await withLock('lock', async () => 'acquired')).toBe('acquired');
+});
+
+test('the lock of production.md waits for the replicas, and keeps its owner when the master crashes', async () => {
+  await using own = await startCluster({ replicas: 2, sentinels: 1 });
+  const withLock = await lockRecipe(own);
   const [master, replicas] = [await own.master(), await own.replicas()];
   const compete = (): Promise<string> => withLock('lock', async () => 'acquired');
   const crashAndCompete = vi.fn<typeof compete>(async () => {

@@ -11,7 +11,10 @@ export const page: string = await readFile(
   new URL('../../../docs/nestjs-example.md', import.meta.url),
   'utf8',
 );
-export const examples: readonly Example[] = parseExamples(page);
+const [application = '', rest = ''] = page.split(/^(?=## Rate limiting)/m);
+export const examples: readonly Example[] = parseExamples(application);
+/** The blocks after the application and its test. */
+export const recipes: readonly Example[] = parseExamples(rest);
 
 export interface Shop {
   readonly redis: Redis;

@@ -72,7 +72,7 @@ const queueOf = (app: INestApplication): Queue => app.get(getQueueToken('orders-
 const clientOf = (app: INestApplication, client: string): Redis =>
   app.get(getRedisToken({ client }), inAnyModule);
 
-test('the page has no code besides the application and its test', () => {
+test('the page has no code besides the application, its test and the recipes', () => {
   expect(examples.map(({ code }) => code.split('\n', 1)[0])).toEqual([
     '// src/app.module.ts',
     '// src/failover.spec.ts',

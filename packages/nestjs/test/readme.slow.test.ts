@@ -29,14 +29,10 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { getRedisToken } from '../src/index.ts';
 import type { SentinelTransport } from '../src/microservices/index.ts';
 import { start } from './applications.ts';
-import { loadApplication } from './example-page.ts';
+import { loadApplication, recipes } from './example-page.ts';
 
-const pages = await Promise.all(
-  ['../README.md', '../../../docs/nestjs-recipes.md'].map((page) =>
-    readFile(new URL(page, import.meta.url), 'utf8'),
-  ),
-);
-const examples = pages.flatMap((page) => parseExamples(page));
+const readme = await readFile(new URL('../README.md', import.meta.url), 'utf8');
+const examples = [...parseExamples(readme), ...recipes];
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const inAnyModule = { strict: false };
 /** Identifies the example with the root module. */

@@ -13,7 +13,7 @@ const bundle = await bundleProgram('packages/proxy/src/index.ts');
 
 /** Runs the manual's example with a free port, which it prints, and with Unix sockets in place of the status ports. */
 async function startExample(cluster: Cluster, folder: string): Promise<Program> {
-  const page = await readFile(new URL('../../../docs/proxy.md', import.meta.url), 'utf8');
+  const page = await readFile(new URL('../README.md', import.meta.url), 'utf8');
   const [, example = ''] = /## On several cores[^]*?```js\n([^]*?)```/.exec(page) ?? [];
   const changes = [
     ["'@switchmaster/proxy'", JSON.stringify(bundle)],
