@@ -45,10 +45,9 @@ export function manifestWithoutPassword(): string {
   return execFileSync('git', ['show', '1cfa6d26:docs/kubernetes/redis.yaml'], options);
 }
 
-/** Updates pods of {@link manifestWithoutPassword} with the steps in docs/kubernetes.md. */
+/** Updates pods of {@link manifestWithoutPassword} with docs/kubernetes/add-password.sh. */
 export async function addPassword(set: ManifestSet): Promise<void> {
-  const page = readFileSync(new URL('../../../../docs/kubernetes.md', import.meta.url), 'utf8');
-  const [steps] = /secret\(\) \{.*?done/s.exec(page) ?? assert.fail('The steps are missing.');
+  const steps = readFileSync(new URL('../../../../docs/kubernetes/add-password.sh', import.meta.url), 'utf8');
   const secret = Buffer.from(login.password).toString('base64');
   const kubectl = `kubectl() { case $1 in get) echo ${secret} ;; *) to=$3; shift 7; redis-cli -h $to.redis "$@" ;; esac; }`;
   await writeAndReplicate(set);
