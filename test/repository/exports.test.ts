@@ -21,19 +21,27 @@ function exportsOf(file: URL): string[] {
   return [...new Set(names)].sort();
 }
 
-/** One line for each name of each public entry point. `/internal` may change in any release. */
-function publicExports(folder: URL): string[] {
-  const { name, exports } = JSON.parse(readFileSync(new URL('package.json', folder), 'utf8')) as Manifest;
+/** One line for each name of each entry point of a package. */
+function exportLines(folder: string): string[] {
+  const root = new URL(`${folder}/`, packages);
+  const { name, exports } = JSON.parse(readFileSync(new URL('package.json', root), 'utf8')) as Manifest;
   return Object.entries(exports).flatMap(([path, { '@switchmaster/source': source }]) =>
-    source === undefined || path.startsWith('./internal')
+    source === undefined
       ? []
-      : exportsOf(new URL(source, folder)).map((exported) => `${posix.join(name, path)} ${exported}\n`),
+      : exportsOf(new URL(source, root)).map((exported) => `${posix.join(name, path)} ${exported}\n`),
   );
 }
 
+const isInternal = (line: string): boolean => line.includes('/internal');
 const libraries = readdirSync(packages).filter((folder) => folder !== 'cli');
 
 test.each(libraries)('%s exports the names in its snapshot', async (folder) => {
-  const lines = publicExports(new URL(`${folder}/`, packages));
+  const lines = exportLines(folder).filter((line) => !isInternal(line));
   await expect(lines.join('')).toMatchFileSnapshot(`exports/${folder}.txt`);
+});
+
+// These may change in any release. The snapshot makes each addition show in a diff.
+test('the internal entry points export the names in their snapshot', async () => {
+  const lines = libraries.flatMap(exportLines).filter(isInternal);
+  await expect(lines.join('')).toMatchFileSnapshot('exports/internal.txt');
 });
