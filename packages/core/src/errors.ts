@@ -90,7 +90,7 @@ export function isSwitchmasterError(value: unknown): value is SwitchmasterError 
 
 export function asSwitchmasterError(error: unknown, code: SwitchmasterErrorCode): SwitchmasterError {
   if (isSwitchmasterError(error)) return error;
-  const message = error instanceof Error ? error.message : String(error);
+  const message = Error.isError(error) ? error.message : String(error);
   return new SwitchmasterError(code, message, { cause: error });
 }
 

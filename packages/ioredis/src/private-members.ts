@@ -75,9 +75,7 @@ export function checkClosingClient(client: Client): void {
 function samplesOf(object: object): Samples {
   const parent = Object.getPrototypeOf(object) as object;
   if ('flushQueue' in parent) return samplesOf(parent);
-  const samples = samplesByPrototype.get(object) ?? createSamples(object);
-  samplesByPrototype.set(object, samples);
-  return samples;
+  return samplesByPrototype.getOrInsertComputed(object, () => createSamples(object));
 }
 
 /** The class of a command is not reachable from a client, so a stub without a socket creates one. */

@@ -124,7 +124,5 @@ class TrackedProvider implements AsyncProvider {
 const tracked = new WeakMap<object, TrackedProvider>();
 
 function track(provider: AsyncProvider | StreamingProvider): TrackedProvider {
-  const known = tracked.get(provider) ?? new TrackedProvider(provider);
-  tracked.set(provider, known);
-  return known;
+  return tracked.getOrInsertComputed(provider, () => new TrackedProvider(provider));
 }

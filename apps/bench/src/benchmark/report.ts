@@ -101,7 +101,7 @@ function machineLines({ sections, startedAt, machine }: Results, page: string): 
   for (const name of sectionNames) {
     const previous = new RegExp(`^- .*\`${name}\`.* measured on (.*)`, 'm').exec(unwrapped)?.[1];
     const setup = name in sections ? `${startedAt.slice(0, 10)}: ${machine}.` : previous;
-    if (setup) sectionsBySetup.set(setup, [...(sectionsBySetup.get(setup) ?? []), `\`${name}\``]);
+    if (setup) sectionsBySetup.getOrInsert(setup, []).push(`\`${name}\``);
   }
   return [...sectionsBySetup]
     .map(([setup, names]) => `- ${names.join(', ')}, measured on ${setup}`)

@@ -91,7 +91,7 @@ export function formatTotals(
   for (const process of results.flatMap(({ processes }) => processes)) {
     for (const client of process.clients) {
       const label = labelOf(process, client).join('\t');
-      byLabel.set(label, [...(byLabel.get(label) ?? []), client]);
+      byLabel.getOrInsert(label, []).push(client);
     }
   }
   const rows = [

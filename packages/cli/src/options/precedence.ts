@@ -41,8 +41,7 @@ function withoutForeignCredentials(settings: Settings, overrides: Settings): Set
   if (settings.ownPort) settingsKeys?.add(addressKey({ host: '127.0.0.1', port: Number(settings.ownPort) }));
   const { sentinel = {}, node = {}, mapAddress = {}, ...rest } = settings;
   const hasAny = Object.keys({ ...sentinel, ...node, ...mapAddress }).length > 0;
-  if (!hasAny || !overrideKeys || !settingsKeys || [...overrideKeys].every((one) => settingsKeys.has(one)))
-    return settings;
+  if (!hasAny || !overrideKeys || !settingsKeys || overrideKeys.isSubsetOf(settingsKeys)) return settings;
   return rest;
 }
 
@@ -50,8 +49,7 @@ function withoutForeignCredentials(settings: Settings, overrides: Settings): Set
 export function dropForeignEnv(overrides: Settings, { settings, nameOf }: Source): Source {
   const overrideKeys = addressKeysOf(overrides);
   const settingsKeys = addressKeysOf(settings);
-  const isForeign =
-    overrideKeys && !(settingsKeys && [...overrideKeys].every((one) => settingsKeys.has(one)));
+  const isForeign = overrideKeys && !(settingsKeys && overrideKeys.isSubsetOf(settingsKeys));
   return { settings: isForeign ? {} : dropConflicts(overrides, settings), nameOf };
 }
 

@@ -51,12 +51,8 @@ export const skipClientList: ClientListReader = () => Promise.resolve(emptyClien
 /** A reader that queries each server only once, for sentinels that monitor several masters. */
 export function sharedClientListReader(): ClientListReader {
   const lists = new Map<string, Promise<ClientList>>();
-  return (servers, member, signal) => {
-    const key = addressKey(member.address);
-    const list = lists.get(key) ?? readClientList(servers, member, signal);
-    lists.set(key, list);
-    return list;
-  };
+  return (servers, member, signal) =>
+    lists.getOrInsertComputed(addressKey(member.address), () => readClientList(servers, member, signal));
 }
 
 /** The users that sentinels are logged in as. Sentinels give their connections a recognizable name. */

@@ -41,9 +41,7 @@ export function nextActionAfterRestart(
 }
 
 function isTooLate({ replicas }: Outage, { since, info }: Restart, now: number): boolean {
-  const hasSynchronized = [...replicas.values()].some(
-    ({ hasLink, queriedAt }) => hasLink && queriedAt >= since,
-  );
+  const hasSynchronized = replicas.values().some(({ hasLink, queriedAt }) => hasLink && queriedAt >= since);
   return hasSynchronized || now > since + failoverTimeoutMs || isTooLateToReplace(info);
 }
 

@@ -33,7 +33,7 @@ export function failoverInProgress(outage: Outage, now: number): Decision | unde
   const isReplaced = replies.some(
     ({ master, configEpoch }) => master && !sameAddress(master, outage.master) && configEpoch >= epoch,
   );
-  const isPromoted = [...outage.replicas.values()].some((reply) => reply.isMaster && isFresh(reply, now));
+  const isPromoted = outage.replicas.values().some((reply) => reply.isMaster && isFresh(reply, now));
   return isReplaced || isPromoted ? deferToSentinels('promoted') : undefined;
 }
 
@@ -57,7 +57,7 @@ const promotionTimeoutMs = 5000;
 
 /** The sentinels that were sent `SENTINEL FAILOVER`, and then gave up or are overdue without promoting a replica. */
 export function failedLeaders(outage: Outage, now: number): string[] {
-  if ([...outage.replicas.values()].some(({ isMaster }) => isMaster)) return [];
+  if (outage.replicas.values().some(({ isMaster }) => isMaster)) return [];
   return freshReports(outage, now).flatMap(([sentinel, { reply }]) => {
     const repliedAt = outage.failoverRequests.get(sentinel);
     if (repliedAt === undefined || reply.queriedAt <= repliedAt) return [];

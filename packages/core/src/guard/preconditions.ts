@@ -66,8 +66,10 @@ export function unmetPrecondition(
 
 /** A master that is still sending data to a replica is not down. */
 function replicaStillLinked({ replicas }: Outage, silentMs: number, now: number): Decision | undefined {
-  const isLinked = [...replicas.values()].some(
-    (reply) => isFresh(reply, now) && reply.hasLink && (silentMs === 0 || reply.masterIdleMs < silentMs),
-  );
+  const isLinked = replicas
+    .values()
+    .some(
+      (reply) => isFresh(reply, now) && reply.hasLink && (silentMs === 0 || reply.masterIdleMs < silentMs),
+    );
   return isLinked ? deferToSentinels('replica-linked') : undefined;
 }

@@ -110,7 +110,7 @@ function callMap(map: (address: NodeAddress) => unknown, { host, port }: NodeAdd
   try {
     return map({ host, port });
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
+    const reason = Error.isError(cause) ? cause.message : String(cause);
     throw new SwitchmasterError('INVALID_OPTION', `\`${call}\` threw: ${reason}`, { cause });
   }
 }

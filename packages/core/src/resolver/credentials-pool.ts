@@ -64,9 +64,8 @@ export function joinPool(key: string, server: ParsedServerOptions): PoolMembersh
   const { credentials } = server;
   // Resolvers with a credentials provider share connections only if the provider is the same, so no pool is needed.
   if (!isSynchronous(credentials)) return { server, leave: () => {} };
-  const pool = pools.get(key) ?? new CredentialsPool();
+  const pool = pools.getOrInsertComputed(key, () => new CredentialsPool());
   const member: Member = { credentials };
-  pools.set(key, pool);
   pool.members.add(member);
   return {
     server: { ...server, credentials: pool },

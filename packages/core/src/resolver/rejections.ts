@@ -14,8 +14,7 @@ const listeners = shared('rejection-listeners', () => new WeakMap<Resolver, Set<
 
 /** Listens for the rejected commands of a resolver's clients. Returns a function that removes the listener. */
 export function onRejection(resolver: Resolver, listener: Listener): () => void {
-  const all = listeners.get(resolver) ?? new Set();
-  listeners.set(resolver, all.add(listener));
+  const all = listeners.getOrInsert(resolver, new Set()).add(listener);
   return () => void all.delete(listener);
 }
 

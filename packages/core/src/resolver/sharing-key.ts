@@ -51,7 +51,5 @@ const ids = new WeakMap<object, number>();
 let lastId = 0;
 
 export function identityKey(value: object): string {
-  const id = ids.get(value) ?? ++lastId;
-  ids.set(value, id);
-  return `#${id}`;
+  return `#${ids.getOrInsertComputed(value, () => ++lastId)}`;
 }

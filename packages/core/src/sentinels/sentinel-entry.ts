@@ -62,8 +62,7 @@ export function countNotice(
   { address, eventLimiters }: SentinelEntry,
   name: string,
 ): SwitchmasterError | undefined {
-  const limiter = eventLimiters.get(name) ?? new RateLimiter(maxEventsPerSecond);
-  eventLimiters.set(name, limiter);
+  const limiter = eventLimiters.getOrInsertComputed(name, () => new RateLimiter(maxEventsPerSecond));
   if (limiter.take(now())) return undefined;
   const message = `Sentinel ${formatAddress(address)} sent more than ${maxEventsPerSecond} events for master '${name}' in one second. Reconnecting.`;
   return new SwitchmasterError('PROTOCOL_ERROR', message);

@@ -133,9 +133,7 @@ function keyOf(host: string, family: LookupOptions['family'] = 0): string {
 
 function lookupsOf(custom: LookupFunction | undefined): Map<string, Lookup> {
   if (custom === undefined) return systemLookups;
-  const lookups = customLookups.get(custom) ?? new Map<string, Lookup>();
-  customLookups.set(custom, lookups);
-  return lookups;
+  return customLookups.getOrInsertComputed(custom, () => new Map<string, Lookup>());
 }
 
 function isExpired({ startedAt, late }: Lookup, isCustom: boolean): boolean {
@@ -150,7 +148,7 @@ function start(
   done: (result: Result) => void,
 ): void {
   const fail = (cause: unknown): void => {
-    const message = `DNS lookup of ${host} failed: ${cause instanceof Error ? cause.message : String(cause)}`;
+    const message = `DNS lookup of ${host} failed: ${Error.isError(cause) ? cause.message : String(cause)}`;
     const { code } = Object(cause) as NodeJS.ErrnoException;
     // The code of a `DOMException` is a number.
     const fields = typeof code === 'string' ? { code } : {};

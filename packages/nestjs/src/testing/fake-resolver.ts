@@ -225,8 +225,7 @@ export class FakeResolver implements Resolver {
   }
 
   on<Name extends keyof ResolverEvents>(name: Name, listener: Listener<Name>): () => void {
-    const listeners = this.#listeners.get(name) ?? new Set();
-    this.#listeners.set(name, listeners.add(listener));
+    this.#listeners.getOrInsert(name, new Set()).add(listener);
     return () => this.off(name, listener);
   }
 

@@ -70,9 +70,7 @@ export class Reporter {
   }
 
   #statsOf({ name }: Resolver): FailoverStats {
-    const stats = this.#stats.get(name) ?? { staleSeconds: 0, lostBytes: 0 };
-    this.#stats.set(name, stats);
-    return stats;
+    return this.#stats.getOrInsertComputed(name, () => ({ staleSeconds: 0, lostBytes: 0 }));
   }
 
   #observeGauges(): void {

@@ -130,7 +130,7 @@ export class Network {
   }
 
   #modeBetween(source: string, target: MemberAddresses): ProxyMode {
-    const from = [...this.#proxies.keys()].find((addresses) => addresses.source === source);
+    const from = this.#proxies.keys().find((addresses) => addresses.source === source);
     return this.#partitions.find((partition) => separates(partition, from, target))?.mode ?? 'pass';
   }
 }

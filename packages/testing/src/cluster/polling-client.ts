@@ -20,8 +20,9 @@ export class PollingClient implements Disposable {
   }
 
   async command(member: Member, ...args: readonly (string | number)[]): Promise<Reply> {
-    const client = this.#clients.get(member) ?? member.client({ timeoutMs: this.#timeoutMs });
-    this.#clients.set(member, client);
+    const client = this.#clients.getOrInsertComputed(member, () =>
+      member.client({ timeoutMs: this.#timeoutMs }),
+    );
     try {
       return await (await client).command(...args);
     } catch (error) {

@@ -255,9 +255,7 @@ export abstract class FakeServer implements AsyncDisposable {
 
   #rule(command: string): Rule {
     const key = command.toUpperCase();
-    const rule = this.#rules.get(key) ?? {};
-    this.#rules.set(key, rule);
-    return rule;
+    return this.#rules.getOrInsertComputed(key, () => ({}));
   }
 
   #rulesFor(args: readonly string[]): Rule[] {

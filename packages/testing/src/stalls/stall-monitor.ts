@@ -53,7 +53,7 @@ export class StallMonitor {
 
   #counts(stall: Period): boolean {
     if (this.#during === 'test') return true;
-    return [...this.#failovers.values()].some(({ from, to }) => stall.from < to && stall.to > from);
+    return this.#failovers.values().some(({ from, to }) => stall.from < to && stall.to > from);
   }
 
   #sample(): void {

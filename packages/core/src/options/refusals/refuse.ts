@@ -23,7 +23,7 @@ export function refuseUnapplied(wanted: readonly Wanted[], applied: Applied, ...
   for (const { setting, value, writtenAs, fix } of wanted) {
     const isUnused = applied.standalone === true && setting.startsWith('sentinel.');
     if (value && !isUnused && !isApplied(setting, value, applied))
-      namesByFix.set(fix, (namesByFix.get(fix) ?? new Set<string>()).add(writtenAs));
+      namesByFix.getOrInsert(fix, new Set()).add(writtenAs);
   }
   const refusals = [...namesByFix].map(([fix, names]) => refusal([...names], fix));
   if (refusals.length > 0)

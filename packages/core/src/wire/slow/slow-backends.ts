@@ -45,7 +45,7 @@ export class SlowBackends {
     const next = pathAfterProbe({ path, result, mayBeBalanced, sinceCountedMs });
     logProbe(endpoint, next === 'router' ? next : result);
     if (next !== 'stuck' && next !== 'router') return next;
-    if (!this.#respondedAt.has(key)) this.#respondedAt.set(key, at);
+    this.#respondedAt.getOrInsert(key, at);
     if (next === 'router') return next;
     const isFirst = path === 'unknown';
     // The other handshakes that are waiting have their probes within one timeout.
