@@ -69,7 +69,7 @@ function instrument(code: string): string {
   const emptyCollection = /^const ([\w$]+) = (?:\/\*.*?\*\/ )?new (?:Map|Set)\(\);$/gm;
   const each = (line: RegExp, statement: string): string =>
     (code.match(line) ?? []).map((match) => match.replace(line, statement)).join('');
-  return `${code.replaceAll('Math.random', '__random').replaceAll(/process\.(?:emitWarning|prependListener)/g, 'void ')}
+  return `${code.replaceAll('Math.random', '__random').replaceAll(/process\.(?:emitWarning|prependListener|on)\b/g, 'void ')}
     const __filled = new Set([${each(emptyCollection, '$1,')}].filter(({ size }) => size > 0));
     return (__subject) => {
       ${each(/^let ([\w$]+);$/gm, '$1 = undefined;')}
