@@ -95,10 +95,9 @@ export const reportedMasters: (sentinels: SentinelViews) => readonly ReportedMas
     for (const [key, report] of reportingSentinels(sentinels)) {
       if (report.master === undefined) continue;
       const id = addressKey(report.master);
-      const entry = byAddress.get(id) ?? { address: report.master, configEpoch: 0, supporters: [] };
+      const entry = byAddress.getOrInsert(id, { address: report.master, configEpoch: 0, supporters: [] });
       entry.configEpoch = Math.max(entry.configEpoch, report.configEpoch);
       entry.supporters.push(key);
-      byAddress.set(id, entry);
     }
     return [...byAddress.values()].sort(
       (a, b) => b.configEpoch - a.configEpoch || b.supporters.length - a.supporters.length,
