@@ -47,7 +47,8 @@ function forward(from: Socket, to: Socket, link: Link, wait: Wait): void {
     const dueAt = busyUntil + link.delayMs;
     delivered = delivered.then(() => wait(dueAt)).then(() => to.write(bytes));
   });
-  from.on('error', () => {}).on('close', () => to.destroy());
+  // The last bytes must still arrive, or HAProxy's check misses the reply to its QUIT.
+  from.on('error', () => {}).on('close', () => void delivered.then(() => to.destroySoon()));
 }
 
 async function waitWithTimer(dueAt: number): Promise<void> {
