@@ -1,9 +1,10 @@
 import type { EventEmitter } from 'node:events';
 import { setImmediate as nextIteration } from 'node:timers/promises';
-import { startCluster, type Cluster } from '@switchmaster/testing';
+import type { Resolver } from '@switchmaster/core';
+import { startCluster, until, type Cluster } from '@switchmaster/testing';
 import { Redis as Valkey } from 'iovalkey';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { getRedisToken, SwitchmasterModule, type ClientDriver } from '../src/index.ts';
+import { getRedisToken, getResolverToken, SwitchmasterModule, type ClientDriver } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { nodeRedis, nodeRedisPool } from '../src/node-redis/index.ts';
 import { start, type Application } from './applications.ts';
@@ -91,6 +92,21 @@ test.each(libraries)(
     const reset = master.command('CLIENT', 'KILL', 'TYPE', 'normal');
     await lost.promise;
     const [count] = await Promise.all([client.incr(library.name), app.close(), reset]);
+    expect(count).toBe(1);
+  },
+);
+
+test.each(libraries)(
+  'shutdown waits for the queued writes of $name while the master restarts',
+  async (library) => {
+    const [app, client] = await open(library.driver(), neverMs);
+    const resolver = app.get<Resolver>(getResolverToken());
+    const master = await cluster.master();
+    const lost = Promise.withResolvers<void>();
+    (client as Client & EventEmitter).once('reconnecting', () => lost.resolve());
+    await Promise.all([cluster.kill(master), lost.promise]);
+    await until(() => !resolver.topology.verified);
+    const [count] = await Promise.all([client.incr(library.name), app.close(), cluster.restart(master)]);
     expect(count).toBe(1);
   },
 );

@@ -1,7 +1,6 @@
 import { SwitchmasterError, type Resolver } from '@switchmaster/core';
 import type { ClientDriver, Reconnects } from '../client-driver.ts';
 import { withTimeout } from '../timeout.ts';
-import { hasUsableMaster } from './shutdown.ts';
 
 /** The maximum wait for `destroy()`, which normally takes a few milliseconds. */
 const destroyTimeoutMs = 1000;
@@ -42,10 +41,10 @@ export class ManagedClient {
     this.connected.catch(() => {});
   }
 
-  /** Closes the client gracefully. Rejects after `timeoutMs`. */
-  async close(timeoutMs: number): Promise<void> {
+  /** Closes the client gracefully. Rejects after `timeoutMs`. With `isEarly`, an outage has already lasted too long. */
+  async close(timeoutMs: number, isEarly: boolean): Promise<void> {
     const timeoutError = (): Error => new Error(`The client did not close within ${timeoutMs} ms.`);
-    await withTimeout(this.#drain(), timeoutMs, timeoutError);
+    await withTimeout(this.#drain(isEarly), timeoutMs, timeoutError);
   }
 
   async destroy(): Promise<void> {
@@ -58,10 +57,9 @@ export class ManagedClient {
     }
   }
 
-  async #drain(): Promise<void> {
-    // After a connection reset, the client is about to send its queued commands. In an outage, it is not.
-    if (this.#driver.untilReconnected && hasUsableMaster(this.#resolver.topology))
-      await this.#driver.untilReconnected(this.instance);
+  async #drain(isEarly: boolean): Promise<void> {
+    // A reset can also hit the resolver's connection, so only waiting tells it from an outage.
+    if (!isEarly && this.#resolver.topology.master) await this.#driver.untilReconnected?.(this.instance);
     await this.#driver.close(this.instance);
   }
 }
