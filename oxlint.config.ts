@@ -165,7 +165,7 @@ export default defineConfig({
   },
   overrides: [
     {
-      files: ['packages/*/src/**', 'apps/*/src/**', 'apps/example/client/**'],
+      files: ['{packages,apps,test}/*/src/**', 'apps/example/client/**'],
       rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
     },
     {
@@ -247,7 +247,7 @@ export default defineConfig({
       rules: { 'typescript/no-extraneous-class': 'off' },
     },
     {
-      files: ['apps/**', 'scripts/**', 'test/integration/**', 'packages/cli/**'],
+      files: ['apps/**', 'scripts/**', 'test/{explorer,integration}/**', 'packages/cli/**'],
       rules: { 'eslint/no-console': 'off', 'unicorn/no-process-exit': 'off' },
     },
   ],

@@ -9,7 +9,7 @@ const conditions = ['@switchmaster/source', 'module', 'node', 'development|produ
 const core = ['packages/core/test/**/*.test.ts'];
 /** In the testing package, the tests in src/ start servers too. */
 const onServers = [
-  '{packages,apps}/*/test/**/*.test.ts',
+  '{packages,apps,test}/*/test/**/*.test.ts',
   'test/integration/**/*.test.ts',
   'packages/testing/src/**/*.test.ts',
 ];
@@ -22,7 +22,7 @@ const isolated = [
   // Nest closes nothing if a provider fails. The resolvers that remain would connect to later servers on the same ports.
   'packages/nestjs/test/module.test.ts',
 ];
-const units = ['{packages,apps}/*/src/**/*.test.ts', 'test/repository/*.test.ts'];
+const units = ['{packages,apps,test}/*/src/**/*.test.ts', 'test/repository/*.test.ts'];
 /** These tests only watch for new members of Node.js or of a peer, so only the daily workflow runs them. */
 const latest = ['packages/*/{src,test}/**/*.latest.test.ts'];
 

@@ -1,4 +1,4 @@
-// pnpm explore: runs apps/explorer, and first downloads the server that --server names. See --help.
+// pnpm explore: runs test/explorer, and first downloads the server that --server names. See --help.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -14,8 +14,8 @@ import { runNode } from './run-node.mjs';
 const { Rolldown } = await import('tsdown');
 
 const root = new URL('../..', import.meta.url);
-const main = new URL('apps/explorer/src/main.ts', root);
-const plantedBugs = JSON.parse(readFileSync(new URL('apps/explorer/planted-bugs.json', root), 'utf8'));
+const main = new URL('test/explorer/src/main.ts', root);
+const plantedBugs = JSON.parse(readFileSync(new URL('test/explorer/planted-bugs.json', root), 'utf8'));
 
 const args = process.argv.slice(2).filter((argument) => argument !== '--');
 const options = {

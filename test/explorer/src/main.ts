@@ -31,7 +31,7 @@ function scenarios(text: string, earlier: readonly Scenario[] = []): Scenario[] 
 }
 
 const flags = new Command('explore')
-  .description('Runs short random programs with a fault at every step. See apps/explorer/README.md.')
+  .description('Runs short random programs with a fault at every step. See test/explorer/README.md.')
   .option('--seconds <n>', 'stop after this time (default: 60, unless --schedules is set)', wholeNumber)
   .option('--schedules <n>', 'stop after this many schedules', wholeNumber)
   .option('--bail', 'stop at the first finding', false)

@@ -7,7 +7,7 @@ import { regressions } from './regressions.ts';
 // Each new reply takes several round trips to a server, which are slow on a busy machine.
 vi.setConfig({ testTimeout: 300_000 });
 
-const main = await bundleProgram('apps/explorer/src/main.ts');
+const main = await bundleProgram('test/explorer/src/main.ts');
 
 async function explore(...args: readonly string[]): Promise<{ code: unknown; output: string }> {
   const program = new Program(main, args);
