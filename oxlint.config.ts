@@ -247,7 +247,7 @@ export default defineConfig({
       rules: { 'typescript/no-extraneous-class': 'off' },
     },
     {
-      files: ['apps/**', 'scripts/**', 'test/{explorer,integration}/**', 'packages/cli/**'],
+      files: ['apps/**', 'scripts/**', 'test/{explorer,install,integration}/**', 'packages/cli/**'],
       rules: { 'eslint/no-console': 'off', 'unicorn/no-process-exit': 'off' },
     },
   ],

@@ -33,7 +33,7 @@ export async function expectTestRunners(): Promise<void> {
   await using project = await TempProject.create(dependencies);
   await installTarballs(project);
   for (const name of ['fake-timers', 'jest-mocks', 'test-kit'])
-    await copyFile(join(root, `apps/install/programs/${name}.cjs`), join(project.path, `${name}.test.js`));
+    await copyFile(join(root, `test/install/programs/${name}.cjs`), join(project.path, `${name}.test.js`));
   await using cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
   const sentinels = cluster.sentinels.map(({ host, port }) => ({ host, port }));
   const DEPLOYMENT = JSON.stringify({ name: cluster.name, sentinels });

@@ -47,7 +47,7 @@ export async function expectPeers(end: 'lowest' | 'newest'): Promise<void> {
 }
 
 export async function runProgram(project: TempProject, name: string): Promise<string> {
-  return await project.runFile(name, readFileSync(join(root, 'apps/install/programs', name), 'utf8'));
+  return await project.runFile(name, readFileSync(join(root, 'test/install/programs', name), 'utf8'));
 }
 
 /** The lowest published version in a range. The range's own lower bound need not exist. */

@@ -6,7 +6,7 @@ import { root } from '../docs.ts';
 import { TempProject } from '../temp-project.ts';
 import { installTarballs, runProgram } from './peers.ts';
 
-const folder = join(root, 'apps/install/programs/adapters');
+const folder = join(root, 'test/install/programs/adapters');
 
 const dependencies = [
   '@nestjs/cache-manager@3',
