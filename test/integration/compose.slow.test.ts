@@ -15,7 +15,7 @@ interface Service {
   readonly network_mode?: string;
 }
 
-const file = join(import.meta.dirname, '../../../docs/compose.yaml');
+const file = join(import.meta.dirname, '../../docs/compose.yaml');
 const text = await readFile(file, 'utf8');
 const compose = [['docker-compose'], ['docker', 'compose']].find(
   ([program = '', ...args]) => spawnSync(program, [...args, 'version']).status === 0,
@@ -63,7 +63,7 @@ test('the servers of the Compose file run the first example of the README, fail 
   const query = (subcommand: string): Promise<unknown> =>
     sentinel.command('SENTINEL', subcommand, 'mymaster');
   await eventually(async () => expect(await query('CKQUORUM')).toMatch(/^OK 3/));
-  const readme = await readFile(join(import.meta.dirname, '../../../README.md'), 'utf8');
+  const readme = await readFile(join(import.meta.dirname, '../../README.md'), 'utf8');
   const [example] = parseExamples(readme) as [Example];
   expect(example.code).toContain("sentinels: ['127.0.0.1:26379']");
   const sentinels = [{ host: '127.0.0.1', port: sentinelPort }];
