@@ -6,7 +6,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const conditions = ['@switchmaster/source', 'module', 'node', 'development|production'];
 
 /** These tests count the open timers and sockets of their process, so they share it with no other package. */
-const core = ['packages/core/test/**/*.test.ts'];
+const core = ['packages/core/test/**/*.test.ts', 'test/model/**/*.test.ts'];
 /** In the testing package, the tests in src/ start servers too. */
 const onServers = [
   '{packages,apps,test}/*/test/**/*.test.ts',

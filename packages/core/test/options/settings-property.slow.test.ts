@@ -7,7 +7,7 @@ import { withClientDefaults } from '../../src/options/client.ts';
 import { createSentinelSet, isSwitchmasterError, optionsFromEnv, type Deployment } from '../../src/index.ts';
 import { parseResolverOptions, parseSetOptions } from '../../src/options/deployment.ts';
 import { envVarNamesFor, type EnvironmentKey } from '../../src/options/variables.ts';
-import { Random } from '../model/base/random.ts';
+import { Random } from '@switchmaster/test-support/random';
 
 /*
  * For any mix of URL parts and variables, each one changes the resulting options, is overridden by a precedence that

@@ -2,7 +2,7 @@ import { connect } from 'node:net';
 import { eventually, startFakeNode, type Address, type FakeNode } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { createClientFactory, createResolver, type Resolver } from '../../src/index.ts';
-import { Random } from '../model/base/random.ts';
+import { Random } from '@switchmaster/test-support/random';
 import {
   addressOnly,
   assertNoLeaks,

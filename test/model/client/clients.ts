@@ -1,0 +1,170 @@
+import type { Duplex } from 'node:stream';
+import type { CallFailure, NodeAddress, Resolver } from '../../../packages/core/src/index.ts';
+import type { ClientProcess } from './client-process.ts';
+import { core } from './load-core.ts';
+import { encode } from '../base/resp.ts';
+
+/* The clients that the guarantee names. They use only core's public API. */
+
+export interface ClientSetup {
+  /** `durable` is a stream with `durable: { replicas: 'all' }`. */
+  readonly client: 'stream' | 'durable' | 'factory' | 'follow';
+  /** Whether a write in doubt is resent. */
+  readonly resends: boolean;
+  /** Whether a stream reconnects by itself. Otherwise the application opens a new one. */
+  readonly reconnects: boolean;
+  /** Whether an old socket is closed with `end()`, so that its late replies arrive. */
+  readonly endsSockets?: boolean;
+  /** Whether a stream reads a large value behind each write. */
+  readonly readsLargeValues?: boolean;
+}
+
+export interface Environment {
+  readonly resolver: Resolver;
+  readonly process: ClientProcess;
+  /** Opens a plain socket, as a library without failover does. */
+  readonly dial: (address: NodeAddress) => Duplex;
+}
+
+/** Sends `RPUSH`, and resolves with the reply line: `:` and the length of the list, or `-` and an error. */
+export type Append = (tag: string) => Promise<string>;
+
+const closedReply = '-CLOSED';
+
+export function createClient(setup: ClientSetup, environment: Environment): Append {
+  if (setup.client === 'factory') return factoryClient(setup, environment);
+  return setup.client === 'follow' ? followingClient(setup, environment) : streamClient(setup, environment);
+}
+
+/** The smallest Redis client: it matches reply lines to commands. */
+function appendOn(socket: Duplex, readsLargeValues = false): Append {
+  const pending: ((line: string) => void)[] = [];
+  let rest = '';
+  socket.on('data', (chunk: Buffer) => {
+    const lines = (rest + chunk.toString('latin1')).split('\r\n');
+    rest = lines.pop() ?? '';
+    for (const line of lines) (pending.shift() as (line: string) => void)(line);
+  });
+  socket
+    .on('error', () => {})
+    .on('close', () => pending.splice(0).forEach((resolve) => resolve(closedReply)));
+  socket.resume();
+  const send: (...command: string[]) => Promise<string> = (...command) => {
+    if (!socket.writable) return Promise.resolve(closedReply);
+    socket.write(encode(command));
+    return new Promise((resolve) => pending.push(resolve));
+  };
+  return (tag) => {
+    const reply = send('RPUSH', 'list', tag);
+    if (readsLargeValues) void send('GET', 'large');
+    return reply;
+  };
+}
+
+function streamClient(setup: ClientSetup, { resolver }: Environment): Append {
+  const { client, resends, reconnects, readsLargeValues } = setup;
+  const open = (): readonly [Duplex, Append] => {
+    const stream = core.createFailoverStream(resolver, {
+      inFlight: resends ? 'resend' : 'reject',
+      reconnect: reconnects,
+      durable: client === 'durable' ? { replicas: 'all', timeoutMs: 10_000 } : undefined,
+    });
+    return [stream, appendOn(stream, readsLargeValues)];
+  };
+  let [stream, append] = open();
+  return (tag) => {
+    if (!stream.writable) [stream, append] = open();
+    return append(tag);
+  };
+}
+
+const failures: Readonly<Record<string, CallFailure>> = {
+  '-READONLY': 'refused',
+  '-NOREPLICAS': 'lacks-replicas',
+  [closedReply]: 'lost',
+};
+
+const codeOf = (line: string): string => line.split(' ')[0] ?? '';
+
+function factoryClient({ resends, endsSockets }: ClientSetup, { resolver, dial }: Environment): Append {
+  const factory = core.createClientFactory(resolver, {
+    create: async (address) => {
+      const socket = dial(address);
+      await new Promise((resolve, reject) => {
+        socket.once('connect', resolve).once('error', () => reject(new Error(closedReply)));
+      });
+      return { socket, append: appendOn(socket) };
+    },
+    close: ({ socket }) => (endsSockets ? socket.end() : socket.destroy()),
+    classifyError: (error) => failures[codeOf((error as Error).message)],
+  });
+  const call = async (append: Append, tag: string): Promise<string> => {
+    const line = await append(tag);
+    if (line.startsWith('-')) throw new Error(line);
+    return line;
+  };
+  return (tag) =>
+    factory
+      .run(({ append }) => call(append, tag), { repeat: resends ? 'lost' : 'refused' })
+      .catch((error: unknown) => {
+        const { code, message } = error as NodeJS.ErrnoException;
+        return code ? `-${code} ${message}` : message;
+      });
+}
+
+/** A client as core's README describes it in "Follow a failover yourself". */
+function followingClient({ resends, endsSockets }: ClientSetup, { resolver, process }: Environment): Append {
+  const queue: (() => void)[] = [];
+  let current:
+    | { readonly socket: Duplex; readonly address: NodeAddress; readonly append: Append }
+    | undefined;
+  let isHeld = false;
+  let attempts = 0;
+  const flush = (): void => queue.splice(0).forEach((resume) => resume());
+  const connect = async (): Promise<void> => {
+    const attempt = ++attempts;
+    current?.socket[endsSockets ? 'end' : 'destroy']();
+    current = undefined;
+    const socket = await resolver.connect().catch(() => undefined);
+    if (attempt !== attempts) return void socket?.destroy();
+    if (socket === undefined)
+      return void process.startTimer(() => attempt === attempts && void connect(), 100);
+    const address = core.addressOf(socket) as NodeAddress;
+    current = { socket, address, append: appendOn(socket) };
+    socket.on('close', () => attempt === attempts && suspect(address));
+    flush();
+  };
+  const suspect = (address: NodeAddress): void => {
+    resolver.suspect(address);
+    void connect();
+  };
+  const resume = (): void => {
+    isHeld = false;
+    flush();
+  };
+  resolver.follow({
+    hold: () => (isHeld = true),
+    release: resume,
+    move: () => {
+      void connect();
+      resume();
+    },
+  });
+  void connect();
+  return async (tag) => {
+    for (;;) {
+      core.applyDueHolds();
+      const used = isHeld ? undefined : current;
+      if (used === undefined) {
+        await new Promise<void>((resolve) => queue.push(resolve));
+        continue;
+      }
+      const line = await used.append(tag);
+      const failure = failures[codeOf(line)];
+      if (failure === 'lacks-replicas') return line;
+      if (failure === undefined && (await core.confirmWrite(resolver, used.address))) return line;
+      if (failure !== undefined && used === current) suspect(used.address);
+      if (failure !== 'refused' && !resends) return '-IN_DOUBT';
+    }
+  };
+}

@@ -1,0 +1,43 @@
+import { outcomesOf } from '../../../packages/core/src/engine/recovery/plan.ts';
+import { Followers } from '../../../packages/core/src/resolver/followers.ts';
+import { nextDeadline, step } from '../../../packages/core/src/topology/decisions.ts';
+import { isHandedOver, isHandoverPending } from '../../../packages/core/src/topology/holds/handover.ts';
+import { awaitsAnnouncement } from '../../../packages/core/src/topology/holds/hold-causes.ts';
+import { safeUntil } from '../../../packages/core/src/topology/holds/safe-until.ts';
+import { admit } from '../../../packages/core/src/topology/identity/membership.ts';
+import { isForeignNode } from '../../../packages/core/src/topology/identity/node-identity.ts';
+
+/* The entry point of the bundle that `load-core.ts` loads. */
+
+export {
+  addressOf,
+  applyDueHolds,
+  confirmWrite,
+  createClientFactory,
+  createFailoverStream,
+  createResolver,
+} from '../../../packages/core/src/index.ts';
+
+export const subject: {
+  step: typeof step;
+  nextDeadline: typeof nextDeadline;
+  safeUntil: typeof safeUntil;
+  admit: typeof admit;
+  isForeignNode: typeof isForeignNode;
+  isHandedOver: typeof isHandedOver;
+  isHandoverPending: typeof isHandoverPending;
+  awaitsAnnouncement: typeof awaitsAnnouncement;
+  outcomesOf: typeof outcomesOf;
+  Followers: typeof Followers;
+} = {
+  step,
+  nextDeadline,
+  safeUntil,
+  admit,
+  isForeignNode,
+  isHandedOver,
+  isHandoverPending,
+  awaitsAnnouncement,
+  outcomesOf,
+  Followers,
+};

@@ -1,0 +1,94 @@
+import { createClient, type Append, type ClientSetup, type Environment } from './clients.ts';
+import type { Deployment } from '../servers/deployment.ts';
+import type { Random } from '@switchmaster/test-support/random';
+
+export interface WriterSetup extends ClientSetup {
+  readonly everyMs: number;
+  /** How many writes are sometimes sent at once. */
+  readonly burst: number;
+  /** How many writes follow, each after the reply to the one before. */
+  readonly chain: number;
+}
+
+export interface Write {
+  readonly tag: string;
+  readonly writer: Writer;
+  readonly calledAt: number;
+  /** The share of the writer's time that this write stands for. */
+  readonly forMs: number;
+  reply?: string;
+  repliedAt?: number;
+  /** Whether any replica had it by then. */
+  wasReplicated?: boolean;
+}
+
+const sparseEveryMs = 400;
+const maxPending = 100;
+
+/** A part of the application. It appends unique tags to one list, and records what it is told. */
+export class Writer {
+  readonly setup: WriterSetup;
+  readonly writes: Write[] = [];
+  /** It writes rarely after this time, which keeps a history cheap. */
+  denseUntil: number = Infinity;
+  readonly #name: string;
+  readonly #world: Deployment;
+  readonly #random: Random;
+  #client: { readonly append: Append; readonly process: Environment['process'] } | undefined;
+  #pending = 0;
+  #isStopped = false;
+  #stopTimer = (): void => {};
+
+  constructor(world: Deployment, name: string, setup: WriterSetup) {
+    this.#world = world;
+    this.#name = name;
+    this.#random = world.random.fork();
+    this.setup = setup;
+  }
+
+  connect(environment: Environment): void {
+    this.#client = { append: createClient(this.setup, environment), process: environment.process };
+  }
+
+  /** Writes now, and from now on. */
+  start(): void {
+    const { process } = this.#client ?? {};
+    if (process === undefined || this.#isStopped) return;
+    const { everyMs, burst, chain } = this.setup;
+    const isDense = this.#world.clock.now < this.denseUntil;
+    const delayMs = (isDense ? everyMs : sparseEveryMs) * (0.5 + this.#random.fraction());
+    const count = isDense && this.#random.oneIn(5) ? burst : 1;
+    const send = (): void => {
+      for (let i = 0; i < count; i++) void this.#write(delayMs / count, isDense && burst === 1 ? chain : 0);
+    };
+    if (this.#pending < maxPending) void (this.#random.oneIn(3) ? process.startImmediate(send) : send());
+    this.#stopTimer();
+    const timer = process.startTimer(() => this.start(), delayMs);
+    this.#stopTimer = () => process.timers.delete(timer);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  async #write(forMs: number, following: number): Promise<void> {
+    const { clock, trace } = this.#world;
+    const write: Write = {
+      tag: `${this.#name}${this.writes.length}`,
+      writer: this,
+      calledAt: clock.now,
+      forMs,
+    };
+    this.writes.push(write);
+    this.#pending++;
+    write.reply = (await this.#client?.append(write.tag)) ?? '';
+    write.repliedAt = clock.now;
+    write.wasReplicated = this.#world.replicated.has(write.tag);
+    this.#pending--;
+    trace?.log(
+      this.setup.client,
+      `${write.tag}, called at ${write.calledAt.toFixed(2)}, gets ${write.reply}`,
+    );
+    if (following > 0) await this.#write(0, following - 1);
+  }
+}
