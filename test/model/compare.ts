@@ -21,7 +21,7 @@ import * as current from './kinds.ts';
 type Model = Pick<typeof current, 'replay' | 'search'>;
 
 const root = join(import.meta.dirname, '../..');
-const lastPreReleaseBuild = 'f4a65c2ebec0b1dabd82a8444c2eb89d183cab5e';
+const lastPreReleaseBuild = '0cce701da5660afff6f0c4a54df5316137a2236f';
 const replays = 300;
 /** Bounds the time that a bug in most histories takes. */
 const maxRegressions = 3;
