@@ -24,7 +24,7 @@ describe('--against-release', { timeout: 240_000 }, () => {
 
   beforeEach(() => {
     copy = mkdtempSync(join(tmpdir(), 'switchmaster-compare-'));
-    for (const path of ['packages/core/src', 'test/model'])
+    for (const path of ['tsconfig.base.json', 'packages/core/src', 'test/model'])
       cpSync(join(root, path), join(copy, path), { recursive: true, filter: isSource });
     for (const path of ['node_modules', 'test/model/node_modules'])
       symlinkSync(join(root, path), join(copy, path));

@@ -59,7 +59,7 @@ export async function loadRelease(): Promise<Model & { readonly name: string }> 
 
 /** The release's files overwrite this commit's, so that the judge can still import a file that is new or has moved. */
 function writeCopy(copy: string, release: string): void {
-  for (const path of ['packages/core/package.json', 'packages/core/src', 'test/model'])
+  for (const path of ['tsconfig.base.json', 'packages/core/package.json', 'packages/core/src', 'test/model'])
     cpSync(join(root, path), join(copy, path), { recursive: true, filter: isSource });
   for (const path of ['node_modules', 'test/model/node_modules'])
     symlinkSync(join(root, path), join(copy, path));
