@@ -239,6 +239,19 @@ test.each(libraries)('%s: duplicate() with an address creates a plain client', a
   expect([[...other.data.keys()], [...node.data.keys()]]).toEqual([['socket', 'url'], []]);
 });
 
+test('a pool connects at once after destroy() has interrupted its connect()', async () => {
+  await using node = await startFakeNode();
+  await using sentinel = await startFakeSentinel({ master: node });
+  await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
+  const pool = createTestPool(redis, resolver, { socket: noTimeout }).on('error', () => {});
+  onTestFinished(() => pool.destroy());
+  const first = pool.connect();
+  pool.destroy();
+  const outcomes = await Promise.allSettled([first, pool.connect()]);
+  expect(outcomes.map(({ status }) => status)).toEqual(['rejected', 'fulfilled']);
+  expect(await pool.ping()).toBe('PONG');
+});
+
 test('works with `redis` 5.0.0, which exports neither its errors nor createClientPool()', async () => {
   await using node = await startFakeNode();
   await using sentinel = await startFakeSentinel({ master: node });
