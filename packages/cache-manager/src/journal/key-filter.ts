@@ -1,3 +1,5 @@
+import { fnv1a } from '@switchmaster/core/internal';
+
 /** 1 MiB. With 100,000 keys, 1 in 20,000 other keys matches as well; with a million, 1 in 40. */
 const bitCount = 2 ** 23;
 const bitsPerKey = 3;
@@ -31,12 +33,8 @@ export class KeyFilter {
   }
 }
 
-/** FNV-1a. */
-export function hashOf(key: string): number {
-  let hash = 0x81_1c_9d_c5 | 0;
-  for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01_00_01_93);
-  return hash;
-}
+/** All that a filter needs of a key. */
+export const hashOf: (key: string) => number = fnv1a;
 
 /** One round of multiply and shift for each bit. */
 function bitsOf(keyHash: number): number[] {

@@ -29,6 +29,11 @@ describe('ScanCursors', () => {
     expect(scan(alternating(serverA))).toEqual(['0', '1', '2', '3']);
   });
 
+  it('keeps the format of cursors, which applications can store', () => {
+    const cursors = [serverA, serverB].map((server) => new ScanCursors(server).toClient('1', '0'));
+    expect(cursors).toEqual(['3235656562114561', '1579963849375745']);
+  });
+
   it('restarts on another server', () => {
     const [a, b] = [new ScanCursors(serverA), new ScanCursors(serverB)];
     expect(scan([a, a, b, b, b, b])).toEqual(['0', '1', '0', '1', '2', '3']);

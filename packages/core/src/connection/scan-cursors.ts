@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { SwitchmasterError } from '../errors.ts';
+import { fnv1a } from '../fnv.ts';
 
 const positions: ReadonlyMap<string, number> = new Map([
   ['scan', 0],
@@ -84,9 +85,7 @@ function parseTag(cursor: string): Tagged | undefined {
   return { tag: Math.floor(value / endOfRestarts), restarts };
 }
 
-/** An FNV-1a hash, so that a server has the same tag in every process. Never 0. */
+/** A hash, so that a server has the same tag in every process. Never 0. */
 function tagOf(server: string): number {
-  let hash = 0x811c9dc5;
-  for (const char of server) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193) >>> 0;
-  return (hash % (endOfTag - 1)) + 1;
+  return ((fnv1a(server) >>> 0) % (endOfTag - 1)) + 1;
 }

@@ -1,3 +1,5 @@
+import { fnv1a } from '../../fnv.ts';
+
 /** An immutable set of strings. It is a tree by their hash, so that a change copies only the path to one leaf. */
 export type NameSet = { readonly names: readonly string[] } | { readonly children: readonly NameSet[] };
 
@@ -41,9 +43,8 @@ function split(names: readonly string[], shift: number): NameSet {
   return { children };
 }
 
-/** FNV-1a, followed by a step that mixes the high bits into the low ones. */
+/** Mixes the high bits into the low ones, which the tree uses first. */
 function hashOf(name: string): number {
-  let hash = 0x81_1c_9d_c5;
-  for (let at = 0; at < name.length; at++) hash = Math.imul(hash ^ name.charCodeAt(at), 0x01_00_01_93);
+  const hash = fnv1a(name);
   return (hash ^ (hash >>> 16)) >>> 0;
 }
