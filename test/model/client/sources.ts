@@ -2,7 +2,7 @@ import { outcomesOf } from '../../../packages/core/src/engine/recovery/plan.ts';
 import { Followers } from '../../../packages/core/src/resolver/followers.ts';
 import { nextDeadline, step } from '../../../packages/core/src/topology/decisions.ts';
 import { isHandedOver, isHandoverPending } from '../../../packages/core/src/topology/holds/handover.ts';
-import { awaitsAnnouncement } from '../../../packages/core/src/topology/holds/hold-causes.ts';
+import { awaitsAnnouncement } from '../../../packages/core/src/topology/holds/second-master.ts';
 import { safeUntil } from '../../../packages/core/src/topology/holds/safe-until.ts';
 import { admit } from '../../../packages/core/src/topology/identity/membership.ts';
 import { isForeignNode } from '../../../packages/core/src/topology/identity/node-identity.ts';

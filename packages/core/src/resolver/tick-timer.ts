@@ -1,6 +1,6 @@
 import { after, deadline } from '../clock.ts';
 import { nextDeadline } from '../topology/decisions.ts';
-import { nextHoldAt } from '../topology/holds/hold-causes.ts';
+import { nextHoldAt } from '../topology/holds/start-time.ts';
 import type { Topology } from '../topology/state/topology.ts';
 import { scheduleHold } from '../event-loop/due-holds.ts';
 

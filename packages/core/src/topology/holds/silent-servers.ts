@@ -8,7 +8,7 @@ import {
   promotionSeenAt,
 } from '../state/selectors.ts';
 import type { Failover, Provisional, Topology } from '../state/topology.ts';
-import { holdCauseOf } from './hold-causes.ts';
+import { holdCauseOf } from './start-time.ts';
 
 /*
  * Traffic must not return to the old master while a silent server can still complete the failover. The candidate and the

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { NodeAddress } from '../../../src/address.ts';
-import { nextHoldAt } from '../../../src/topology/holds/hold-causes.ts';
+import { nextHoldAt } from '../../../src/topology/holds/start-time.ts';
 import { confirmedThrough } from '../../../src/topology/loss/confirmation.ts';
 import { pollTargets } from '../../../src/topology/polling/poll-targets.ts';
 import type { ReportedReplica } from '../../../src/topology/replies/sentinel-messages.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { step } from '../../../src/topology/decisions.ts';
-import { nextHoldAt } from '../../../src/topology/holds/hold-causes.ts';
+import { nextHoldAt } from '../../../src/topology/holds/start-time.ts';
 import { safeUntil } from '../../../src/topology/holds/safe-until.ts';
 import { pollTargets } from '../../../src/topology/polling/poll-targets.ts';
 import { diagnose } from '../../../src/topology/reporting/diagnosis.ts';

@@ -4,8 +4,9 @@ import type { HoldReason } from '../state/follower.ts';
 import { areHoldsEnabled, announced, isDemoted, provisionalSince } from '../state/selectors.ts';
 import type { HoldCause, HoldKind, Topology } from '../state/topology.ts';
 import { fewReplicasMs } from './expected-replicas.ts';
-import { awaitsAnnouncement, dueFailoverKey, isReplaced, mayBeUndone } from './hold-causes.ts';
+import { awaitsAnnouncement, isReplaced, mayBeUndone } from './second-master.ts';
 import { awaitsLastPoll, promotionWaitMs } from './silent-servers.ts';
+import { dueFailoverKey } from './start-time.ts';
 
 /*
  * `hold.timeoutMs` never sends the queue to one of two masters. While a promotion is undecided, its hold therefore lasts as
@@ -65,7 +66,7 @@ export const holdRules: Readonly<Record<HoldKind, HoldRule>> = {
     awaitsPromotion: false,
     followsFailover: true,
   },
-  // A replica is about to be promoted; see `hold-timing.ts`.
+  // A replica is about to be promoted; see `start-time.ts`.
   failover: {
     when: (topology, { now }) => dueFailoverKey(topology, now),
     limitMs: promotionWaitMs,

@@ -1,8 +1,8 @@
 import type { ReleaseReason } from '../state/follower.ts';
 import { isPromotionSent } from '../state/selectors.ts';
 import type { Change, Hold, HoldCause, HoldKind, Topology } from '../state/topology.ts';
-import { wasHeldFor } from './hold-causes.ts';
-import { currentHoldCauses, holdRules } from './hold-rules.ts';
+import { currentHoldCauses, holdRules } from './kinds.ts';
+import { wasHeldFor } from './start-time.ts';
 
 /*
  * Several causes for a hold can overlap, and followers see them as one hold. Each cause has an ID and a timeout that runs

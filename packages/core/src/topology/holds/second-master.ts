@@ -11,23 +11,10 @@ import {
   isReportedByMajority,
   promotionSeenAt,
 } from '../state/selectors.ts';
-import type { Failover, HoldCause, Topology } from '../state/topology.ts';
+import type { Topology } from '../state/topology.ts';
 import { isHandedOver, isOwnReplica } from './handover.ts';
-import { earlyHoldDueAt, holdDueAt } from './hold-timing.ts';
 
-/** When the next hold for a failover is due; `Infinity` if there is none. */
-export function nextHoldAt(topology: Topology): number {
-  const { hold, master, provisional } = topology;
-  if (hold || master === undefined || !areHoldsEnabled(topology)) return Infinity;
-  const overdueAt = provisional && !provisional.leaderLost ? provisional.expiresAt : Infinity;
-  return Math.min(overdueAt, nextFailoverHoldAt(topology));
-}
-
-function nextFailoverHoldAt(topology: Topology): number {
-  const failover = activeFailover(topology);
-  if (failover) return wasHeldFor(topology, failover) ? Infinity : holdDueAt(topology, failover);
-  return topology.holdCauses.some(({ kind }) => kind === 'failover') ? Infinity : earlyHoldDueAt(topology);
-}
+/* The causes for a hold that arise when another node is the master too, or may be. */
 
 /** Without a sentinel and without a second master, a provisional master is the only node that traffic can use. */
 export function mayBeUndone({ sentinels, formerMasters, roles }: Topology): boolean {
@@ -95,28 +82,4 @@ function hasMajorityWithoutEpoch(topology: Topology, named: ReportedMaster): boo
   const isAbandoned = topology.abandoned && sameAddress(topology.abandoned, named.address);
   if (isAbandoned && !isHandedOver(topology, named)) return false;
   return isMajorityOfVoters(topology.sentinels, named.supporters.length);
-}
-
-/** Identifies the failover whose hold has begun or is due, if there is one. */
-export function dueFailoverKey(topology: Topology, now: number): string | undefined {
-  const failover = activeFailover(topology);
-  if (failover)
-    return wasHeldFor(topology, failover) || now >= holdDueAt(topology, failover)
-      ? keyOf(failover)
-      : undefined;
-  const key = `start ${topology.failoverStart?.earliestAt ?? ''}`;
-  return topology.hold?.id === `failover ${key}` || now >= earlyHoldDueAt(topology) ? key : undefined;
-}
-
-/** A leader can send the promotion long after the selection, as after TILT mode. So the promotion has its own limit. */
-function keyOf({ candidate, since, sentAt }: Failover): string {
-  return `${addressKey(candidate)} ${since}${sentAt === undefined ? '' : ' sent'}`;
-}
-
-export function holdCauseOf(topology: Topology, failover: Failover): HoldCause | undefined {
-  return topology.holdCauses.find(({ id }) => id === `failover ${keyOf(failover)}`);
-}
-
-export function wasHeldFor(topology: Topology, failover: Failover): boolean {
-  return holdCauseOf(topology, failover) !== undefined;
 }
