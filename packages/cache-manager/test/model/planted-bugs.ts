@@ -7,6 +7,7 @@ import { RequestQueue } from '../../src/redis/request-queue.ts';
 import { isSingle, type Command } from '../../src/redis/request.ts';
 import { WaitingRequests } from '../../src/redis/waiting-requests.ts';
 import { sleep } from './deployment.ts';
+import type { Variant } from './history.ts';
 
 interface PlantedBug {
   /** `vi.restoreAllMocks()` removes it. */
@@ -14,20 +15,25 @@ interface PlantedBug {
   readonly violation: RegExp;
   /** Where the search starts, so that it is quick. Default: 1. */
   readonly seed?: number;
+  readonly variant?: Variant;
 }
 
 /** Replaces a method with one that can call the original. */
 function wrap<Target extends Record<Name, (...args: never[]) => unknown>, Name extends string>(
   target: Target,
   name: Name,
-  replacement: (original: Target[Name], ...args: Parameters<Target[Name]>) => ReturnType<Target[Name]>,
+  replacement: (
+    this: Target,
+    original: Target[Name],
+    ...args: Parameters<Target[Name]>
+  ) => ReturnType<Target[Name]>,
 ): void {
   const original = target[name];
   vi.spyOn(
     target as Record<string, (...args: Parameters<Target[Name]>) => unknown>,
     name as string,
   ).mockImplementation(function (this: Target, ...args) {
-    return replacement(original.bind(this) as Target[Name], ...args);
+    return replacement.call(this, original.bind(this) as Target[Name], ...args);
   });
 }
 
@@ -80,6 +86,24 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   'a failed call does not invalidate its key': {
     plant: () => wrap(StaleKeys.prototype, 'addFailed', () => {}),
     violation: oldValue,
+  },
+  'a filter deletes the writes that precede its latest failure': {
+    variant: 'overflow',
+    plant: () =>
+      wrap(StaleKeys.prototype, 'addFailed', function (addFailed, key, call) {
+        addFailed(key, call);
+        for (const range of this.ranges())
+          if (range.filter) this.addRange({ ...range, sequence: call.sequence });
+      }),
+    violation: /which it had stored and not invalidated/,
+  },
+  'a clear() spares every key once a later write is forgotten': {
+    variant: 'overflow',
+    plant: () =>
+      wrap(RecentChanges.prototype, 'isWrittenAfter', function (isWrittenAfter, key, sequence) {
+        return isWrittenAfter(key, sequence) || this.hasForgottenWritesAfter(sequence);
+      }),
+    violation: /returned an old value after .* clear\(\)$/,
   },
   'waiting requests overtake each other': {
     plant: () => wrap(WaitingRequests.prototype, 'take', (take, priority) => take(priority).toReversed()),
