@@ -25,6 +25,13 @@ test('the last reservation may exceed the limit, and is released only once', () 
   expect(next.map(Boolean)).toEqual([true, false]);
 });
 
+test('a caller with a share is refused first', () => {
+  onTestFinished(fillHoldLimit((args) => reserve(args, 1, 0.5)));
+  const reservations = [reserve([], 1, 0.5), reserve([], 1, 0.5), reserve([])];
+  for (const reservation of reservations) reservation?.release();
+  expect(reservations.map(Boolean)).toEqual([true, false, true]);
+});
+
 test('another copy of the module shares the total', async () => {
   vi.resetModules();
   const copy = await import('./hold-limit.ts');
