@@ -52,9 +52,9 @@ test.each<Partial<Snapshot> & { text: string }>([
     text: 'Failover: not possible No replica.',
   },
   {
-    verdict: final({ faults: [{ ...kill, name: 'isolate' }] }),
-    lanes: [laneState({}, { lost: 1 })],
-    text: 'before it replicates it. The partition cut the master off in between',
+    verdict: final({ crashedAt: 100 }),
+    lanes: [laneState({}, { lost: 1, lostAt: { first: 95, last: 95 } })],
+    text: 'the new master lacks the last writes of ioredis with switchmaster.',
   },
   {
     verdict: final(),
@@ -105,7 +105,7 @@ test('the verdict compares each baseline with the switchmaster lane of the same 
     laneState({ ...baseline('node-redis'), ratePerSecond: 200 }, { lost: 6, longestGapMs: 4100 }),
   ];
   const verdict = final({
-    lanes: lanes.map(({ name, ratePerSecond }) => ({ name, rates: [ratePerSecond] })),
+    lanes: lanes.map(({ name, ratePerSecond }) => ({ name, rates: [ratePerSecond], state: 'counting' })),
   });
   const { tone, headline, rows = [] } = describeVerdict(modelOf({ verdict, lanes }));
   expect([tone, headline]).toEqual([
@@ -254,7 +254,7 @@ function incident(overrides: Partial<Incident>): Incident {
     oldMaster: 'a',
     moves: 0,
     stalled: false,
-    lanes: [{ name: 'ioredis', rates: [100] }],
+    lanes: [{ name: 'ioredis', rates: [100], state: 'counting' }],
     ...overrides,
   };
 }

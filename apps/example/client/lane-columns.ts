@@ -1,11 +1,12 @@
 import type { LaneState, Totals, Verdict } from '../src/page/messages.ts';
 import { formatCount, formatDowntime } from './format.ts';
+import { totalsIn } from './result-lanes.ts';
 
 export type Period = 'sinceFault' | 'totals';
 
 /** A numeric column of the table of lanes. */
 export interface Column {
-  readonly key: Exclude<keyof Totals, 'lastFailure' | 'cache'>;
+  readonly key: Exclude<keyof Totals, 'lostAt' | 'lastFailure' | 'cache'>;
   readonly heading: string;
   readonly meaning: string;
   /** Whether it counts operations that went wrong. */
@@ -38,13 +39,19 @@ export const columns: readonly Column[] = [
 
 const dash = '–';
 
+export function totalsOf(lane: LaneState, period: Period, verdict: Verdict): Totals {
+  return period === 'sinceFault' && verdict.state !== 'idle'
+    ? totalsIn(verdict.incident, lane)
+    : lane[period];
+}
+
 export function cellText(
   { key, isProblem }: Column,
   lane: LaneState,
   period: Period,
   verdict: Verdict,
 ): string {
-  const value = lane[period][key];
+  const value = totalsOf(lane, period, verdict)[key];
   const isDowntime = key === 'longestGapMs';
   const text = isDowntime ? formatDowntime(value) : formatCount(value);
   if (verdict.state === 'idle') return text;

@@ -3,7 +3,7 @@ import type { Model } from './model.ts';
 import { setLane } from './api.ts';
 import { type Attributes, html, setText } from './dom.ts';
 import { formatFailure } from './format.ts';
-import { cellText, columns, type Period } from './lane-columns.ts';
+import { cellText, columns, type Period, totalsOf } from './lane-columns.ts';
 
 /**
  * The table of lanes (a lane is one client under constant load), with an on/off switch, a rate input and the
@@ -117,7 +117,8 @@ function laneRow(
   return {
     element,
     update(lane: LaneState, period: Period, verdict: Verdict) {
-      const { enabled, ratePerSecond, [period]: totals } = lane;
+      const { enabled, ratePerSecond } = lane;
+      const totals = totalsOf(lane, period, verdict);
       toggle.checked = enabled;
       element.classList.toggle('off', !enabled);
       setText(failure, formatFailure(totals));

@@ -26,7 +26,10 @@ export function phasesView(host: HTMLElement): { render(model: Model): void } {
     render(model) {
       const { verdict } = model;
       const phases = latestFailover(model);
-      const key = JSON.stringify([phases, verdict]);
+      // The numbers of a lane that is still down change with every message.
+      const key = JSON.stringify([phases, verdict], (name, value: unknown) =>
+        name === 'lanes' ? undefined : value,
+      );
       if (key === shownKey) return;
       shownKey = key;
       const incident = verdict.state === 'idle' ? undefined : verdict.incident;

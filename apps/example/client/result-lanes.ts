@@ -4,6 +4,8 @@ import type { Incident, LaneState, Totals } from '../src/page/messages.ts';
 export interface ResultLane extends Pick<LaneState, 'name' | 'title' | 'ours' | 'baselineFor' | 'kind'> {
   readonly rates: readonly number[];
   readonly totals: Totals;
+  /** It was switched off after a result, and has missed the rest of the incident. */
+  readonly isStopped: boolean;
 }
 
 /** Splits the lanes into those that the result compares and those that it leaves out. */
@@ -15,10 +17,17 @@ export function resultLanes(
   const leftOut: ResultLane[] = [];
   for (const lane of lanes) {
     const participant = incident.lanes.find(({ name }) => name === lane.name);
-    const { rates = [], totals = lane.sinceFault } = participant ?? {};
-    (participant ? compared : leftOut).push({ ...lane, rates, totals });
+    const { rates = [], state } = participant ?? {};
+    const totals = totalsIn(incident, lane);
+    (participant ? compared : leftOut).push({ ...lane, rates, totals, isStopped: state === 'stopped' });
   }
   return { compared, leftOut };
+}
+
+/** A lane's numbers for both the card and the table. A lost write always counts, however late it is found. */
+export function totalsIn({ lanes }: Incident, { name, sinceFault }: LaneState): Totals {
+  const { failed, hung, longestGapMs } = lanes.find((lane) => lane.name === name)?.totals ?? sinceFault;
+  return { ...sinceFault, failed, hung, longestGapMs };
 }
 
 export function nameOf({ ours, name, title }: ResultLane): string {

@@ -43,5 +43,8 @@ function hasProblem({ totals: { lost, failed, hung } }: ResultLane): boolean {
 }
 
 function rowOf(lane: ResultLane, rate = ''): Row {
-  return { label: `${nameOf(lane)}${rate}`, totals: lane.totals };
+  return {
+    label: `${nameOf(lane)}${rate}${lane.isStopped ? ', until switched off' : ''}`,
+    totals: lane.totals,
+  };
 }

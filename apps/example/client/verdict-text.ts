@@ -1,6 +1,12 @@
-import { hasCrash, hasStaleMaster, includes, targetsMaster } from '../src/account/incident.ts';
+import { staleMasterSince, targetsMaster } from '../src/account/incident.ts';
 import { hasMajority } from '../src/cluster/fault-plan.ts';
-import type { Cause, ClientsState, Incident, Verdict } from '../src/page/messages.ts';
+import {
+  type Cause,
+  type ClientsState,
+  type Incident,
+  replicationMs,
+  type Verdict,
+} from '../src/page/messages.ts';
 import { formatDuration, shortAddress } from './format.ts';
 import type { Model } from './model.ts';
 import { overloadOf } from './overload.ts';
@@ -76,6 +82,8 @@ function pendingText(incident: Incident, clients: ClientsState): VerdictText {
       return verifying(`Clients moved after ${formatDuration(incident.movedMs ?? 0)}.`);
     case 'resumed':
       return verifying('The master is back.');
+    case 'returned':
+      return verifying('The former master is back.');
     case 'writing':
       return verifying('Clients keep writing.');
   }
@@ -89,7 +97,7 @@ function finalText({ incident, master }: Extract<Verdict, { state: 'final' }>, m
   return {
     tone: toneOf(ours),
     headline: `${titleOf(incident)}: ${summarize(ours)}. ${outcomeOf(incident, master)}`,
-    details: [...notesOn(incident, model), ...explain(incident, lanes), ...noteOnLeftOut(leftOut)],
+    details: [...notesOn(incident, model), ...explain(incident, master, lanes), ...noteOnLeftOut(leftOut)],
     rows: rowsOf(compared),
   };
 }
@@ -123,47 +131,47 @@ function summarize(ours: readonly ResultLane[]): string {
 function outcomeOf(incident: Incident, master: string): string {
   if (master !== incident.oldMaster) return `The new master is ${shortAddress(master)}.`;
   if (incident.moves > 0) return `${shortAddress(master)} is the master again.`;
-  return hasStaleMaster(incident) ? 'The former master is now a replica.' : 'The master has not changed.';
+  const hasReturned = staleMasterSince(incident, master) !== undefined;
+  return hasReturned ? 'The former master is now a replica.' : 'The master has not changed.';
 }
 
 /** What has happened besides the faults in the headline. */
-function notesOn(
-  { faults, earlierFaults, moves, refusal }: Incident,
-  { topology, verdict }: Model,
-): string[] {
+function notesOn({ faults, moves, refusal }: Incident, { topology, verdict }: Model): string[] {
   const expected = faults.reduce((sum, { name, count }) => sum + (targetsMaster(name) ? count : 0), 0);
   const isInHeadline = 'clients' in verdict && verdict.clients === 'no-majority';
-  const earlier = earlierFaults.map(({ title }) => `“${title}”`);
   return [
-    earlier.length > 0 &&
-      `The numbers include the effects of ${list.format(earlier)}, which had not been repaired.`,
     refusal && `${refusal.title} was not possible: ${refusal.reason}`,
     moves > 1 && `The sentinels failed over ${moves} times.`,
-    moves > expected &&
-      'On a busy machine, the sentinels can replace a healthy master. Any client can lose writes then.',
+    moves > expected && 'On a busy machine, the sentinels can replace a healthy master.',
     !hasMajority(topology.sentinels) &&
       !isInHeadline &&
       'If the master fails now, no failover is possible without a majority of the sentinels.',
   ].filter((note) => typeof note === 'string');
 }
 
-/** The reasons for the numbers that a visitor would not expect. */
-function explain(incident: Incident, lanes: readonly ResultLane[]): string[] {
-  const cause = includes(incident.faults, 'isolate')
-    ? 'The partition cut the master off'
-    : 'The master stopped';
-  const hung = lanes.filter(({ totals }) => totals.hung > 0).map(nameOf);
+/**
+ * A sentence about a cause names the lanes that it has affected, and appears only if there are any. A loss is found
+ * long after its write, so the time of the write decides.
+ */
+function explain(incident: Incident, master: string, lanes: readonly ResultLane[]): string[] {
+  const { crashedAt = Infinity } = incident;
+  const returnedAt = staleMasterSince(incident, master) ?? Infinity;
+  const namesOf = (isAffected: (lane: ResultLane) => boolean | undefined): string =>
+    list.format(lanes.filter(isAffected).map(nameOf));
+  const inCrash = namesOf(
+    ({ totals: { lostAt } }) => lostAt && Math.abs(lostAt.first - crashedAt) < replicationMs,
+  );
+  const afterReturn = namesOf(({ totals: { lostAt } }) => lostAt && lostAt.last >= returnedAt);
+  const waiting = namesOf(({ totals, isStopped }) => totals.hung > 0 && !isStopped);
   return [
-    hasCrash(incident) &&
-      lanes.some((lane) => lane.ours && lane.kind === 'writes' && hasLost(lane)) &&
-      `Redis acknowledges a write before it replicates it. ${cause} in between, so the new master lacks the last ` +
-        'writes. That affects any client, unless it waits for the replicas, as the “durable” option does.',
-    hasStaleMaster(incident) &&
-      lanes.some(hasLost) &&
-      'The former master returned as a stale master. It acknowledged the writes of the clients that were still ' +
-        'connected to it, and discarded them when it became a replica.',
-    hung.length > 0 && `Still waiting for replies: ${list.format(hung)}.`,
-  ].filter((note) => typeof note === 'string');
+    inCrash &&
+      `Redis acknowledges a write before it replicates it, so the new master lacks the last writes of ${inCrash}. ` +
+        'That affects any client, unless it waits for the replicas, as the “durable” option does.',
+    afterReturn &&
+      `After the former master returned, ${afterReturn} lost writes. A stale master acknowledges writes, and ` +
+        'discards them when it becomes a replica.',
+    waiting && `Still waiting for replies: ${waiting}.`,
+  ].filter((note) => note !== '');
 }
 
 function noteOnLeftOut(lanes: readonly ResultLane[]): string[] {

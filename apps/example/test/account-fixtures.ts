@@ -55,5 +55,5 @@ export function topologyOf(master: string, ...dead: readonly string[]): Topology
 }
 
 export function faultReport(fault: FaultName, state: FaultReport['state'], at = 100): FaultReport {
-  return { type: 'fault', id: 1, at, fault, targets: [], state };
+  return { type: 'fault', id: 1, at, fault, targets: ['a'], state };
 }

@@ -4,7 +4,7 @@ import type { Model } from '../client/model.ts';
 import { describeVerdict } from '../client/verdict-text.ts';
 import type { FaultName, LaneState, NodeView, PhaseMessage, Totals } from '../src/page/messages.ts';
 import { faultReport, laneState, topologyOf } from './account-fixtures.ts';
-import { inject, interval, settled, stateAfter, type Step, unsettled } from './verdict-steps.ts';
+import { inject, interval, revive, settled, stateAfter, type Step, unsettled } from './verdict-steps.ts';
 
 // What a visitor reads in the card and in the table, after a series of events in the application.
 
@@ -12,7 +12,10 @@ const moved: PhaseMessage = { type: 'phase', at: 1400, failover: 1, phase: 'move
 const off = { enabled: false };
 /** A write from after the cluster settled has passed verification. */
 const recovered = { lastVerifiedAt: 13_000 };
-const lossy = { lost: 446, longestGapMs: 4600 };
+const lossy = { lost: 446, lostAt: { first: 300, last: 4900 }, longestGapMs: 4600 };
+const lostInCrash = { lost: 1, lostAt: { first: 95, last: 95 } };
+const repairedAt = 40_000;
+const lostAfterRepair = { lost: 3014, lostAt: { first: 40_010, last: 50_000 } };
 const down = { hung: 2000, longestGapMs: 32_000 };
 
 const failover = [...inject('failover', unsettled('a')), unsettled('b'), moved];
@@ -20,7 +23,25 @@ const result = [{ at: 12_000, ...settled('b') }, interval];
 const failedOver = [lanes(), ...failover, lanes(recovered, lossy), ...result];
 const partitioned = [lanes(), ...crash('isolate', { isolated: true }), lanes({}, down)];
 const sentinelStopped = [...partitioned, ...inject('stop-sentinel'), interval];
-const healing = [...sentinelStopped, ...inject('heal', unsettled('b')), lanes({}, { lost: 3014 })];
+const healing = [
+  ...sentinelStopped,
+  ...revive('heal', repairedAt, unsettled('b')),
+  lanes({}, lostAfterRepair),
+];
+/** A planned failover from b to c, while a is isolated. */
+const failoverInPartition = [
+  lanes(),
+  withNodeA({ isolated: true }),
+  ...inject('failover', unsettled('b')),
+  unsettled('c'),
+  moved,
+];
+const healedAfterFailover = [
+  ...revive('heal', repairedAt, unsettled('c')),
+  lanes(recovered, lossy),
+  settled('c'),
+  interval,
+];
 
 const leftOut = 'Lanes that did not run throughout are left out: ioredis alone';
 const oursOnly = ['switchmaster lanes, at most: 0 0 0 0'];
@@ -49,8 +70,8 @@ test.each<{ title: string; steps: readonly Step[]; rows: readonly string[]; tabl
   {
     title: 'was switched off after the result, while it was still down',
     steps: [...partitioned, lanes(off, { longestGapMs: 32_000 })],
-    rows: oursOnly,
-    table: '– – – –',
+    rows: ['ioredis with switchmaster: 0 0 0 0', 'ioredis alone, until switched off: 0 0 2000 32000'],
+    table: '0 0 2,000 32,000 ms',
   },
   {
     title: 'was switched off after it had recovered',
@@ -59,10 +80,28 @@ test.each<{ title: string; steps: readonly Step[]; rows: readonly string[]; tabl
     table: '446 0 0 4,600 ms',
   },
   {
-    title: 'was off when the result was reopened',
-    steps: [...partitioned, lanes(recovered), lanes(off), ...inject('heal'), ...result],
+    title: 'was switched off after the result, before the repair',
+    steps: [...partitioned, lanes(recovered, lossy), lanes(off, lossy), ...inject('heal'), ...result],
+    rows: ['ioredis with switchmaster: 0 0 0 0', 'ioredis alone, until switched off: 446 0 0 4600'],
+    table: '446 0 0 4,600 ms',
+  },
+  {
+    title: 'was switched off while it was down, and on again before the repair',
+    steps: [...partitioned, lanes(off), lanes({ runningSince: 20_000 }), ...inject('heal'), ...result],
+    rows: ['ioredis with switchmaster: 0 0 0 0', 'ioredis alone, until switched off: 0 0 2000 32000'],
+    table: '0 0 2,000 32,000 ms',
+  },
+  {
+    title: 'was switched off between the repair and its result',
+    steps: [...partitioned, ...inject('heal', unsettled('b')), lanes(off), ...result],
     rows: oursOnly,
     table: '– – – –',
+  },
+  {
+    title: 'lost a write after it had recovered',
+    steps: [...failedOver, lanes(recovered, { ...lossy, lost: 447 })],
+    rows: ['ioredis with switchmaster: 0 0 0 0', 'ioredis alone: 447 0 0 4600'],
+    table: '447 0 0 4,600 ms',
   },
   {
     title: 'is still down after the result',
@@ -80,7 +119,7 @@ test.each<{ title: string; steps: readonly Step[]; rows: readonly string[]; tabl
     title: 'was given another rate after the result',
     steps: [...failedOver, lanes({ ...recovered, ratePerSecond: 5 }, { ...lossy, longestGapMs: 9000 })],
     rows: compared,
-    table: '446 0 0 9,000 ms',
+    table: '446 0 0 4,600 ms',
   },
   {
     title: 'was given another rate during the failover',
@@ -111,33 +150,38 @@ test.each<{ title: string; steps: readonly Step[]; headline: string; details: st
     steps: sentinelStopped,
     headline:
       'Isolate the master (earlier) + Stop a sentinel: no writes lost with switchmaster. The master has not changed.',
-    details: 'The numbers include the effects of “Isolate the master”, which had not been repaired.',
+    details: 'Still waiting for replies: ioredis alone.',
   },
   {
     title: 'a fault while several others are in place',
     steps: [withNodeA({ state: 'frozen' }, 'c', 's2', 's3'), ...inject('failover'), interval],
     headline:
       'Kill the master (earlier) + Freeze the master (earlier) + Stop a sentinel (2 times, earlier) + Planned failover:',
-    details: '“Kill the master”, “Freeze the master”, and “Stop a sentinel”',
+    details: 'no failover is possible without a majority',
   },
   {
     title: 'the end of that partition, before its result',
     steps: healing,
-    headline: 'Clients keep writing.',
+    headline: 'The former master is back.',
     details: 'Isolate the master (earlier) + Stop a sentinel + End the partition: results follow',
   },
   {
     title: 'the end of that partition',
     steps: [...healing, ...result],
     headline: 'End the partition: no writes lost with switchmaster. The former master is now a replica.',
-    details: 'still connected to it, and discarded them when it became a replica.',
+    details: 'After the former master returned, ioredis alone lost writes.',
   },
   {
     title: 'the end of a partition without a fault in between',
-    steps: [...partitioned, ...inject('heal', unsettled('b')), lanes({}, lossy), ...result],
+    steps: [
+      ...partitioned,
+      ...revive('heal', repairedAt, unsettled('b')),
+      lanes({}, lostAfterRepair),
+      ...result,
+    ],
     headline:
       'Isolate the master + End the partition: no writes lost with switchmaster. The new master is b.',
-    details: 'The former master returned as a stale master.',
+    details: 'After the former master returned, ioredis alone lost writes.',
   },
   {
     title: 'a failover without a fault',
@@ -147,9 +191,9 @@ test.each<{ title: string; steps: readonly Step[]; headline: string; details: st
   },
   {
     title: 'a loss in a crash',
-    steps: [...crash('kill', { state: 'dead' }), { lanes: [laneState({}, { lost: 1 })] }],
+    steps: [...crash('kill', { state: 'dead' }), { lanes: [laneState({}, lostInCrash)] }],
     headline: 'Kill the master: 1 of 1 switchmaster lanes lost writes.',
-    details: 'Redis acknowledges a write before it replicates it. The master stopped in between',
+    details: 'so the new master lacks the last writes of ioredis with switchmaster.',
   },
   {
     title: 'a loss in a switchmaster lane that is left out',
@@ -173,8 +217,65 @@ test.each<{ title: string; steps: readonly Step[] }>([
     title: 'a partition that ends without a loss',
     steps: [...partitioned, ...inject('heal'), lanes(), ...result],
   },
+  {
+    title: 'the losses of a planned failover, when a partition ends after its result',
+    steps: [...failoverInPartition, lanes(recovered, lossy), settled('c'), interval, ...healedAfterFailover],
+  },
+  {
+    title: 'the losses of a planned failover, when they are found after the end of a partition',
+    steps: [...failoverInPartition, ...healedAfterFailover],
+  },
+  {
+    title: 'the losses of a planned failover that follows a short freeze',
+    steps: [
+      lanes(),
+      ...inject('freeze'),
+      ...revive('thaw', 200, unsettled('a')),
+      ...failover,
+      lanes({}, lostAfterRepair),
+      ...result,
+    ],
+  },
+  { title: 'a lane that was switched off while it waited', steps: [...partitioned, lanes(off)] },
 ])('the card gives no cause for $title', ({ steps }) => {
   expect(cardAfter(steps).details).toBe('');
+});
+
+test('each cause names only its own lanes, even if all losses are found after the repair', () => {
+  const alone = laneState({ name: 'ioredis-sentinel', title: 'ioredis alone', ours: false }, lostAfterRepair);
+  const { details } = cardAfter([
+    lanes(),
+    ...inject('freeze', unsettled('b')),
+    moved,
+    ...revive('thaw', repairedAt),
+    { lanes: [laneState({}, lostInCrash), alone] },
+    ...result,
+  ]);
+  expect(details).toContain('lacks the last writes of ioredis with switchmaster. ');
+  expect(details).toContain('returned, ioredis alone lost writes.');
+});
+
+test.each<{ title: string; steps: readonly Step[]; faults: string }>([
+  {
+    title: '“Unfreeze”',
+    steps: [...crash('freeze', { state: 'frozen' }), ...inject('thaw', unsettled('b'))],
+    faults: 'Freeze the master + Unfreeze',
+  },
+  {
+    title: '“End the partition”',
+    steps: [...partitioned, ...inject('heal', unsettled('b'))],
+    faults: 'Isolate the master + End the partition',
+  },
+  {
+    title: '“End the partition” that follows a planned failover',
+    steps: [...failoverInPartition, settled('c'), interval, ...inject('heal', unsettled('c'))],
+    faults: 'Isolate the master (earlier) + Planned failover + End the partition',
+  },
+])('after $title, the card describes the repair', ({ steps, faults }) => {
+  expect(cardAfter(steps)).toMatchObject({
+    headline: 'The former master is back. Verifying writes…',
+    details: `${faults}: results follow once all nodes replicate from the master.`,
+  });
 });
 
 test('the card of a refused fault has its reason, and no numbers', () => {

@@ -25,6 +25,11 @@ export function inject(fault: FaultName, ...effects: readonly Step[]): Step[] {
   return [faultReport(fault, 'begun'), ...effects, faultReport(fault, 'done')];
 }
 
+/** Unfreezes or reconnects the node a. */
+export function revive(repair: 'thaw' | 'heal', at: number, ...effects: readonly Step[]): Step[] {
+  return [faultReport(repair, 'begun', at), ...effects, faultReport(repair, 'done', at)];
+}
+
 export function settled(master: string, ...dead: readonly string[]): Pick<State, 'topology'> {
   return { topology: topologyOf(master, ...dead) };
 }

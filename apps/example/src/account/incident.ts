@@ -20,11 +20,8 @@ export const unexpectedFailover: Cause = {
 
 const crashes: ReadonlySet<Cause['name']> = new Set(['kill', 'freeze', 'isolate']);
 
-/** The repairs that bring back a former master with its connections, each with the fault that it ends. */
-const revivals: ReadonlyMap<Cause['name'], FaultName> = new Map([
-  ['thaw', 'freeze'],
-  ['heal', 'isolate'],
-]);
+/** The repairs that bring back a master with its connections. */
+const revivals: ReadonlySet<Cause['name']> = new Set(['thaw', 'heal']);
 
 export function createIncident(begunAt: number, servers: Servers, lanes: readonly LaneState[]): Incident {
   return {
@@ -51,15 +48,13 @@ export function includes(faults: readonly Cause[], name: Cause['name'] | undefin
   return faults.some((fault) => fault.name === name);
 }
 
-export function hasCrash({ faults }: Incident): boolean {
+function hasCrash({ faults }: Incident): boolean {
   return faults.some(({ name }) => crashes.has(name));
 }
 
-/** Whether a repair has brought back a master that the sentinels have replaced. */
-export function hasStaleMaster({ faults, earlierFaults, moves }: Incident): boolean {
-  return faults.some(
-    ({ name }) => isRevival(name) && (moves > 0 || includes(earlierFaults, revivals.get(name))),
-  );
+/** When a repair brought back a master that the sentinels have replaced, if it did. */
+export function staleMasterSince({ revival }: Incident, master: string | null): number | undefined {
+  return revival?.targets.some((address) => address !== master) ? revival.at : undefined;
 }
 
 /** Whether the master was replaced by planned failovers only. */
@@ -68,12 +63,16 @@ export function isPlannedFailover(incident: Incident): boolean {
   return includes(faults, 'failover') && !includes(faults, 'unexpected-failover') && !hasCrash(incident);
 }
 
-export function withReport(incident: Incident, { fault, state, at, reason }: FaultReport): Incident {
+export function withReport(incident: Incident, report: FaultReport): Incident {
+  const { fault, state, reason } = report;
   switch (state) {
-    case 'begun': {
-      const begun = { ...incident, faults: recount(incident, fault, 1), running: fault };
-      return targetsMaster(fault) ? { ...begun, masterFaultAt: at, movedMs: undefined } : begun;
-    }
+    case 'begun':
+      return {
+        ...incident,
+        ...timesOf(report, incident),
+        faults: recount(incident, fault, 1),
+        running: fault,
+      };
     case 'done':
       return { ...incident, running: undefined };
     case 'failed': {
@@ -89,6 +88,17 @@ export function withPhase(incident: Incident, { phase, at, failover }: PhaseMess
   if (phase !== 'moved') return { ...incident, failover };
   const { moves, movedMs, masterFaultAt, begunAt } = incident;
   return { ...incident, failover, moves: moves + 1, movedMs: movedMs ?? at - (masterFaultAt ?? begunAt) };
+}
+
+function timesOf({ fault, at, targets }: FaultReport, { crashedAt = at }: Incident): Partial<Incident> {
+  if (isRevival(fault)) return { revival: { at, targets } };
+  if (!targetsMaster(fault)) return {};
+  return {
+    masterFaultAt: at,
+    movedMs: undefined,
+    revival: undefined,
+    ...(crashes.has(fault) && { crashedAt }),
+  };
 }
 
 function faultsInPlace({ nodes, sentinels }: Servers): Cause[] {

@@ -4,24 +4,26 @@ import type { Incident, LaneState, Participant, Verdict } from '../page/messages
 export function participantsOf(lanes: readonly LaneState[]): Participant[] {
   return lanes
     .filter(({ runningSince }) => runningSince !== null)
-    .map(({ name, ratePerSecond }) => ({ name, rates: [ratePerSecond] }));
+    .map(({ name, ratePerSecond }) => ({ name, rates: [ratePerSecond], state: 'counting' }));
 }
 
 /**
  * A lane takes part from the start of the incident until there is a result and the lane has recovered. If it is
- * switched off in that time, it is left out. After that time, nothing changes its numbers or its rates.
+ * switched off without a result, it is left out. If it is switched off later, it keeps its numbers.
  */
 export function updateParticipants(
   verdict: Extract<Verdict, { incident: Incident }>,
   lanes: readonly LaneState[],
 ): Participant[] {
-  return verdict.incident.lanes.flatMap((participant) => {
-    if (verdict.state === 'final' && participant.totals) return participant;
+  return verdict.incident.lanes.flatMap((participant): Participant | [] => {
+    if (verdict.state === 'final' && participant.state === 'recovered') return participant;
     const lane = lanes.find(({ name }) => name === participant.name);
-    if (!lane || !hasRunSince(lane, verdict.incident.begunAt)) return [];
+    if (!lane || !hasRunSince(lane, verdict.incident.begunAt))
+      return participant.totals ? { ...participant, state: 'stopped' } : [];
     const updated = { name: lane.name, rates: [...new Set(participant.rates).add(lane.ratePerSecond)] };
-    const isOver = verdict.state === 'final' && hasRecovered(lane, verdict.settledAt);
-    return isOver ? { ...updated, totals: lane.sinceFault } : updated;
+    if (verdict.state !== 'final') return { ...updated, state: 'counting' };
+    const state = hasRecovered(lane, verdict.settledAt) ? 'recovered' : 'counting';
+    return { ...updated, state, totals: lane.sinceFault };
   });
 }
 

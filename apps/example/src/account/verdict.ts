@@ -14,7 +14,6 @@ import type {
 } from '../page/messages.ts';
 import {
   createIncident,
-  hasCrash,
   isRevival,
   targetsMaster,
   unexpectedFailover,
@@ -104,9 +103,9 @@ function clientsState(incident: Incident, { topology }: Current): ClientsState {
   const isMasterUp = nodes.some((node) => node.address === master && isHealthy(node));
   if (!isMasterUp) return hasMajority(sentinels) ? 'waiting' : 'no-majority';
   if (phase === 'holding') return 'waiting';
+  if (incident.revival) return incident.revival.targets.includes(master ?? '') ? 'resumed' : 'returned';
   if (incident.movedMs !== undefined) return 'moved';
-  if (incident.running !== undefined && targetsMaster(incident.running)) return 'waiting';
-  return hasCrash(incident) && incident.faults.some(({ name }) => isRevival(name)) ? 'resumed' : 'writing';
+  return incident.running !== undefined && targetsMaster(incident.running) ? 'waiting' : 'writing';
 }
 
 /** The resolver may still name the old master when the servers have settled. */

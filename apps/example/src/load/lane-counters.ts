@@ -1,19 +1,17 @@
-import type { LaneState, Totals } from '../page/messages.ts';
+import { type LaneState, replicationMs, type Totals } from '../page/messages.ts';
 import { LongestGap } from './longest-gap.ts';
 
 export type CounterName = 'acknowledged' | 'failed' | 'lost' | 'hits' | 'misses';
 
 interface Counts extends Record<CounterName, number> {
   lastFailure?: string;
+  lostAt?: NonNullable<Totals['lostAt']>;
 }
 
 export interface LaneTotals {
   readonly totals: Totals;
   readonly sinceFault: Totals;
 }
-
-/** A fault can still lose a write that was acknowledged up to this long before the fault. */
-const replicationMs = 1000;
 
 /**
  * Counts the outcomes of the operations of a lane (a client under constant load), in total and since the last
@@ -57,8 +55,8 @@ export class LaneCounters {
    */
   recordVerified(at: number, isLost: boolean): void {
     if (isLost) {
-      this.#total.lost += 1;
-      if (at > this.#faultAt - replicationMs) this.#sinceFault.lost += 1;
+      countLoss(this.#total, at);
+      if (at > this.#faultAt - replicationMs) countLoss(this.#sinceFault, at);
     }
     // A cache that cannot store a value still serves its requests.
     if (this.#kind === 'cache') return;
@@ -111,6 +109,11 @@ export class LaneCounters {
   get #both(): readonly Counts[] {
     return [this.#total, this.#sinceFault];
   }
+}
+
+function countLoss(counts: Counts, at: number): void {
+  counts.lost += 1;
+  counts.lostAt = { first: counts.lostAt?.first ?? at, last: at };
 }
 
 function zeroCounts(): Counts {

@@ -133,6 +133,11 @@ test('a lost write counts for the last fault only if it was acknowledged around 
   expect(runner.state()).toMatchObject({ totals: { lost: 3, unverified: 0 }, sinceFault: { lost: 2 } });
 });
 
+test('the totals tell when the first and the last lost write were acknowledged', async () => {
+  const runner = await afterVerifying([-5000, -10, 10, 20].map((ms) => [ms, ms === 20]));
+  expect(runner.state().sinceFault.lostAt).toEqual({ first: Date.now() - 10, last: Date.now() + 10 });
+});
+
 test('the next sample tells when the lost writes were acknowledged', async () => {
   const runner = await afterVerifying([-300, -200, -100].map((ms) => [ms, ms === -200]));
   expect(runner.sample().lostAt).toEqual([Date.now() - 300, Date.now() - 100]);

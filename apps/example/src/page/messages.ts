@@ -105,6 +105,8 @@ export interface Totals {
    * outdated reads, and `set()`s that were missing after a planned failover.
    */
   readonly lost: number;
+  /** When the first and the last of the lost writes were acknowledged. */
+  readonly lostAt?: { readonly first: number; readonly last: number };
   /** Acknowledged but not yet verified. */
   readonly unverified: number;
   /**
@@ -117,6 +119,9 @@ export interface Totals {
   /** Cache lane only. */
   readonly cache?: CacheTotals;
 }
+
+/** A fault can still lose a write that was acknowledged up to this long before the fault. */
+export const replicationMs = 1000;
 
 export interface CacheTotals {
   readonly hits: number;
@@ -312,9 +317,10 @@ export type Verdict =
  * - `no-majority`: the master is down, and too few sentinels are running to replace it.
  * - `moved`: they write to a new master.
  * - `resumed`: the master was repaired before a failover.
+ * - `returned`: a repair has brought back a former master.
  * - `writing`: no fault has affected the current master.
  */
-export type ClientsState = 'waiting' | 'no-majority' | 'moved' | 'resumed' | 'writing';
+export type ClientsState = 'waiting' | 'no-majority' | 'moved' | 'resumed' | 'returned' | 'writing';
 
 /** A fault, and everything that has happened until its result, including further faults. */
 export interface Incident {
@@ -333,13 +339,17 @@ export interface Incident {
   readonly masterFaultAt?: number;
   /** Time from that fault until the resolver first moved the clients. */
   readonly movedMs?: number | undefined;
+  /** When a master was first killed, frozen or isolated. */
+  readonly crashedAt?: number;
+  /** The latest repair of frozen or isolated nodes, unless a fault of the master has followed. */
+  readonly revival?: Pick<FaultReport, 'at' | 'targets'> | undefined;
   /** How often the resolver has moved the clients. */
   readonly moves: number;
   /** The number of the latest failover before the result. A later one is not part of the incident. */
   readonly failover?: number;
   /** Whether the application has stalled, which distorts the result. */
   readonly stalled: boolean;
-  /** The lanes that have run throughout. */
+  /** The lanes that have run throughout, or at least until a result. */
   readonly lanes: readonly Participant[];
 }
 
@@ -355,7 +365,13 @@ export interface Participant {
   readonly name: LaneName;
   /** Each `ratePerSecond` that it has had. */
   readonly rates: readonly number[];
-  /** Its numbers, once there is a result and the lane has recovered. Until then, they are its `sinceFault`. */
+  /**
+   * - `counting`: its numbers can still change.
+   * - `recovered`: there is a result, and the lane writes to the master.
+   * - `stopped`: it was switched off after a result, and has missed the rest of the incident.
+   */
+  readonly state: 'counting' | 'recovered' | 'stopped';
+  /** Its numbers in the result. Without a result, they are its `sinceFault`. */
   readonly totals?: Totals;
 }
 
