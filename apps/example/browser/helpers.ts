@@ -69,6 +69,13 @@ export async function tableOverflow(page: Page, id: 'lanes' | 'verdict'): Promis
   });
 }
 
+/** The lanes whose name is wider than its cell. */
+export async function overflowingLanes(page: Page): Promise<string[]> {
+  return await page.evaluate<string[]>(`[...document.querySelectorAll('[data-lane] th')]
+    .filter((cell) => cell.scrollWidth > cell.clientWidth)
+    .map((cell) => cell.parentElement.dataset.lane)`);
+}
+
 /** Saves a screenshot for the README when run with `--screenshots`. */
 export async function screenshot(page: Page, name: string): Promise<void> {
   if (!process.env['SCREENSHOTS']) return;

@@ -16,7 +16,7 @@ import { applyMessage, createModel, latestFailover, type Model } from '../client
 import { type Mark, placeLabels } from '../client/label-layout.ts';
 import { overloadOf } from '../client/overload.ts';
 import { stepIndexOf, stepsOf } from '../client/phase-steps.ts';
-import { holds, lostWrites, plottedLanes, throughput, within } from '../client/plot-data.ts';
+import { holds, lostWrites, plottedLanes, throughput, timeTicks, within } from '../client/plot-data.ts';
 import { describeVerdict } from '../client/verdict-text.ts';
 import { faultReport, laneState, topologyOf } from '../test/account-fixtures.ts';
 
@@ -221,6 +221,13 @@ test('a disabled lane is plotted only while its losses are in the time range', (
   const lanes = [laneState({ enabled: false })];
   expect(plottedLanes(lanes, [sample(250, { lost: 1 })])).toEqual(lanes);
   expect(plottedLanes(lanes, [sample(250)])).toEqual([]);
+});
+
+test.each([
+  { width: 780, ticks: [0, 10, 20, 30, 40, 50, 60] },
+  { width: 278, ticks: [0, 20, 40, 60] },
+])('a plot of $width px has time labels at $ticks', ({ width, ticks }) => {
+  expect(timeTicks({ from: 0, to: 60 }, width)).toEqual(ticks);
 });
 
 test('includes one sample from before the time range', () => {

@@ -8,6 +8,7 @@ import {
   accessibilityViolations,
   launch,
   horizontalOverflow,
+  overflowingLanes,
   screenshot,
   tableOverflow,
   unreachedButtons,
@@ -137,6 +138,7 @@ test.each([
     expect(new Set(await dashboard.ours('hung'))).toEqual(allZero);
     if (fault === 'kill') await darkScreenshot();
     await dashboard.press(repair);
+    if (repair !== 'restart') await session.page.getByText('The former master is back').waitFor();
     await dashboard.waitForReplicas();
     await dashboard.verdict();
   },
@@ -169,7 +171,8 @@ test('with a result, the tables fit their cards at every width', async () => {
         page: await horizontalOverflow(page),
         lanes: await tableOverflow(page, 'lanes'),
         verdict: await tableOverflow(page, 'verdict'),
-      }).toEqual({ width, page: 0, lanes: 0, verdict: 0 });
+        names: await overflowingLanes(page),
+      }).toEqual({ width, page: 0, lanes: 0, verdict: 0, names: [] });
     }, wait);
   }
 });
@@ -199,6 +202,20 @@ test('on a phone, the buttons stay in place while a fault replaces the last resu
   await onPhone.verdict();
   expect(await onPhone.buttonBoxes()).toEqual(boxes);
   await onPhone.press('start-sentinel');
+  await page.locator('[data-link].connected').nth(2).waitFor({ state: 'attached' });
+});
+
+test('on a small phone, a tap on a fault brings the result into view', async () => {
+  const viewport = { width: 320, height: 568 };
+  const { page } = await openPage(browser, example.url, { ...phone, viewport });
+  onTestFinished(() => page.close());
+  await page.locator('[data-fault=stop-sentinel][aria-disabled=false]').tap();
+  await page.getByText('Clients keep writing').waitFor();
+  const { y = -1, height = 0 } = (await page.locator('.headline').boundingBox()) ?? {};
+  expect(y).toBeGreaterThanOrEqual(0);
+  expect(y + height).toBeLessThanOrEqual(viewport.height);
+  await dashboard.verdict();
+  await dashboard.press('start-sentinel');
   await page.locator('[data-link].connected').nth(2).waitFor({ state: 'attached' });
 });
 

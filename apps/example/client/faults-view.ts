@@ -6,7 +6,10 @@ import { html, setText } from './dom.ts';
 const hint = 'Click a disabled button to see why it is unavailable.';
 
 /** One button per fault and repair. A disabled button stays focusable, and shows its reason when clicked. */
-export function faultsView(host: HTMLElement): { render(model: Model, connected: boolean): void } {
+export function faultsView(
+  host: HTMLElement,
+  onInject: () => void,
+): { render(model: Model, connected: boolean): void } {
   const note = html('p', { class: 'note', role: 'status' }, hint);
   const buttons: Map<FaultName, HTMLButtonElement> = new Map();
   const obstacles: Map<FaultName, string | undefined> = new Map();
@@ -25,6 +28,7 @@ export function faultsView(host: HTMLElement): { render(model: Model, connected:
     explained = obstacle === undefined ? undefined : name;
     if (obstacle !== undefined) return showNote(obstacle);
     setText(note, hint);
+    onInject();
     try {
       await injectFault(name);
     } catch (error) {

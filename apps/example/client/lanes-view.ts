@@ -102,7 +102,7 @@ function laneRow(
   const text = html(
     'span',
     { class: 'lane-label' },
-    html('strong', {}, title),
+    html('strong', {}, ...breakable(title)),
     html('small', {}, description),
   );
   const label = html('label', { style: `--lane: var(--lane-${name})` }, toggle, text);
@@ -136,6 +136,11 @@ function laneRow(
       rate.disabled = !connected;
     },
   };
+}
+
+/** Browsers do not break a line after the slash of a package name. */
+function breakable(title: string): (Node | string)[] {
+  return title.split(/(?<=\/)/).flatMap((part) => [part, html('wbr')]);
 }
 
 function rateInput(lane: string) {

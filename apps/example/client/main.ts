@@ -14,9 +14,10 @@ import { verdictView } from './verdict-view.ts';
 // Data flows from messages to the model to the views. Only the model stores what the application has sent.
 
 const topology = topologyView(byId('topology'));
-const faults = faultsView(byId('buttons'));
 const log = logView(byId('log'), byId('pause'));
 const verdict = verdictView(byId('verdict'));
+// On a small screen, the result is out of view below the buttons.
+const faults = faultsView(byId('buttons'), () => verdict.reveal());
 const phases = phasesView(byId('phases'));
 const plots = plotsView(byId('plots'));
 const lanes = lanesView(byId('lanes'));

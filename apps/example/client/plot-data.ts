@@ -9,6 +9,12 @@ export function within(samples: readonly Sample[], { from }: Span): readonly Sam
   return first === -1 ? [] : samples.slice(Math.max(0, first - 1));
 }
 
+/** The times that have a label in a plot of this width. A narrow plot has room for only every second one. */
+export function timeTicks({ from, to }: Span, width: number): number[] {
+  const steps = width < 420 ? 3 : 6;
+  return Array.from({ length: steps + 1 }, (_, i) => from + ((to - from) * i) / steps);
+}
+
 /**
  * Timestamps, acknowledged per second, and failed per second. `null` if the lane was off or nothing failed.
  */

@@ -5,7 +5,7 @@ import { formatCount, formatDuration } from './format.ts';
 import { drawLostWrites } from './lost-writes.ts';
 import { colorOf, fontOf } from './palette.ts';
 import { labelsHeight, phaseLines } from './phase-lines.ts';
-import { latencies, type Span, throughput } from './plot-data.ts';
+import { latencies, type Span, throughput, timeTicks } from './plot-data.ts';
 
 /** The input of all plots. */
 export type PlotData = { span: Span; samples: readonly Sample[]; phases: readonly PhaseMessage[] };
@@ -171,16 +171,12 @@ function valueAxis(host: HTMLElement, splits: () => number[], format: (value: nu
 
 /** Seconds before the latest sample. The axis is fixed and the data scrolls. */
 function timeAxis(host: HTMLElement, getData: GetData): uPlot.Axis {
-  const steps = 6;
   return {
     size: 28,
-    splits: () => {
-      const { from, to } = getData().span;
-      return Array.from({ length: steps + 1 }, (_, i) => from + ((to - from) * i) / steps);
-    },
+    splits: ({ width }) => timeTicks(getData().span, width),
     values: (_, values) => {
       const { to } = getData().span;
-      return values.map((at, i) => (i === steps ? 'now' : `−${formatCount((to - at) / 1000)} s`));
+      return values.map((at, i) => (i === values.length - 1 ? 'now' : `−${formatCount((to - at) / 1000)} s`));
     },
     ...strokes(host),
     font: fontOf(host, 1),
