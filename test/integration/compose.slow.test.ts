@@ -4,6 +4,7 @@ import { appendFile, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { withoutWaiting } from '@switchmaster/test-support/examples';
 import { type Example, parseExamples, runExample } from '@switchmaster/test-support/readme';
 import { connectRedis, eventually, serverBinary, until } from '@switchmaster/testing';
 import { expect, onTestFinished, test } from 'vitest';
@@ -67,7 +68,8 @@ test('the servers of the Compose file run the first example of the README, fail 
   const [example] = parseExamples(readme) as [Example];
   expect(example.code).toContain("sentinels: ['127.0.0.1:26379']");
   const sentinels = [{ host: '127.0.0.1', port: sentinelPort }];
-  expect((await runExample(example, { from: import.meta.url, sentinels })).output).toEqual(['OK']);
+  const { output } = await runExample(withoutWaiting(example), { from: import.meta.url, sentinels });
+  expect(output.at(-1)).toBe('300');
   // If the sentinels start first, they discover the replicas at their next INFO, ten seconds later.
   await eventually(async () => expect(await query('REPLICAS')).toHaveLength(2), { timeoutMs: 30_000 });
   await eventually(async () => expect(await query('FAILOVER')).toBe('OK'), { timeoutMs: 30_000 });

@@ -62,9 +62,9 @@ describe('the model', { timeout: 240_000 }, () => {
   );
 
   test.each([
-    [['guarantees', 'limits', 'internals/how-it-works'], exceptions],
-    [['durable', 'limits'], durableExceptions],
-    [['guarantees', 'limits', 'durable'], Object.values(silentHostExceptions).flat()],
+    [['guarantees', 'reference/limits', 'internals/how-it-works'], exceptions],
+    [['reference/durable', 'reference/limits'], durableExceptions],
+    [['guarantees', 'reference/limits', 'reference/durable'], Object.values(silentHostExceptions).flat()],
   ])('allows only the losses that %j name', (names, allowed) => {
     const pages = names.map((page) => new URL(`../../docs/${page}.md`, import.meta.url));
     const manual = pages.map((page) => readFileSync(page, 'utf8')).join('\n');

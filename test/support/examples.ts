@@ -18,11 +18,15 @@ export function parseExamples(readme: string): Example[] {
   });
 }
 
-/** Joins the `js` blocks that start with the comment `// NAME.mjs` into one module, in which they need not import each other. */
-export function joinFiles(page: string, names: readonly string[]): Example {
+/**
+ * Joins the `js` blocks that start with the comment `// NAME.mjs`, or `// NAME.mjs, for LIBRARY`, into one module, in
+ * which they need not import each other.
+ */
+export function joinFiles(page: string, names: readonly string[], library: string = 'ioredis'): Example {
   const blocks = [...page.matchAll(/^```js\n([^]*?)^```$/gm)].map(([, code = '']) => code);
   const lines = names.flatMap((name) => {
-    const block = blocks.find((code) => code.startsWith(`// ${name}.mjs\n`));
+    const firstLine = new RegExp(`^// ${name}\\.mjs(, for ${library})?\n`);
+    const block = blocks.find((code) => firstLine.test(code));
     if (block === undefined) throw new Error(`The page has no file ${name}.mjs.`);
     return block.split('\n');
   });
@@ -43,4 +47,9 @@ export function withSentinels(
     /\[\s*(?:'(?:s1|127\.0\.0\.1):26379'|\{ host: 's1', port: 26379 \})[^\]]*\]/g,
     JSON.stringify(sentinels),
   );
+}
+
+/** The README's first program waits between its writes, so that its reader has time to start a failover. */
+export function withoutWaiting(example: Example): Example {
+  return { ...example, code: example.code.replace('await setTimeout(100);', '') };
 }

@@ -30,7 +30,7 @@ test.each([
 
 test('production.md has the permissions of security.md', () => {
   const user = /^user .*/m.exec(documented.sentinel)?.[0];
-  expect(read('security.md')).toContain(user?.replace('sentinel-secret', 'secret'));
+  expect(read('reference/security.md')).toContain(user?.replace('sentinel-secret', 'secret'));
 });
 
 test("the nodes have the settings of production.md, and otherwise the server's defaults", async (context) => {

@@ -7,7 +7,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Address, connectRedis, eventually, type Reply, serverBinary } from '@switchmaster/testing';
-import { expect, onTestFinished, vi } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 
 export interface Server extends Address {
   readonly process: ChildProcess;
@@ -77,13 +77,6 @@ export async function startDocumentedServers(): Promise<DocumentedServers> {
       expect(await one.command('SENTINEL', 'CKQUORUM', 'mymaster')).toMatch(/^OK 3/),
     );
   return { nodes, sentinels, localize };
-}
-
-/** Gives the page's application its passwords, and silences its logging. */
-export function stubApplication(page: string): void {
-  const variables = commandsWith(page, 'node app.mjs').matchAll(/(\w+)=(\S+)/g);
-  for (const [, name = '', value] of variables) vi.stubEnv(name, value);
-  for (const method of ['info', 'warn'] as const) vi.spyOn(console, method).mockReturnValue();
 }
 
 /** Waits until this many replicas have the data that `master` has now. */

@@ -29,7 +29,7 @@ test('the resolver of options.md reads its options from the environment', async 
   vi.stubEnv('REDIS_SENTINELS', cluster.sentinelHandles.map(({ address }) => address).join(','));
   vi.stubEnv('REDIS_SENTINEL_NAME', cluster.name);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const code = await blockWith('options', 'optionsFromEnv');
+  const code = await blockWith('reference/options', 'optionsFromEnv');
   expect(await outputOf(`${code} console.log(resolver.name);`)).toEqual([cluster.name]);
 });
 
@@ -38,7 +38,7 @@ test('the resolver of options.md logs in with the password from a file', async (
   const folder = await mkdtemp(join(tmpdir(), 'switchmaster-secrets-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   await writeFile(join(folder, 'redis-password'), 'secret\n');
-  const code = (await blockWith('options', 'credentials'))
+  const code = (await blockWith('reference/options', 'credentials'))
     .replace('/run/secrets', folder)
     .replace('await resolver.master()', 'console.log(($&).port)');
   expect(await outputOf(code, own)).toEqual([String((await own.master()).port)]);

@@ -2,10 +2,8 @@ import { execFile, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-// Loaded here, so that compiling it does not count toward the test's timeout.
-import '@switchmaster/ioredis';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
-import { joinFiles, runExample, typeErrors } from '@switchmaster/test-support/readme';
+import { runExample, typeErrors } from '@switchmaster/test-support/readme';
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
 import { eventually, until } from '@switchmaster/testing';
 import type { Cache } from 'cache-manager';
@@ -16,71 +14,89 @@ import {
   readPage,
   type Server,
   startDocumentedServers,
-  stubApplication,
   untilReplicated,
 } from './documented-servers.ts';
 import { requestUntilClosed } from './keep-alive.ts';
+import { libraries, type Library, recipeFiles, stubApplication } from './recipes.ts';
 
 const page = await readPage('production');
-const example = joinFiles(page, ['redis', 'cache', 'queue', 'counter', 'sessions', 'app']);
+const files = ['cache', 'queue', 'counter', 'sessions', 'lock', 'limiter', 'app'];
 const from = import.meta.url;
 const cli = await bundleProgram('packages/cli/src/bin.ts');
 
-test('the production example has no type errors, except that JavaScript declares no parameter types', async () => {
-  const errors = await typeErrors([example], { from });
-  expect(errors.replaceAll(/^.* error TS7006: .*\n/gm, '')).toBe('');
+test('the recipes have no type errors, except that JavaScript declares no parameter types', async () => {
+  const errors = await typeErrors(
+    libraries.map((library) => recipeFiles(library, files)),
+    { from },
+  );
+  expect(errors.replaceAll(/^.* error TS70(06|19): .*\n/gm, '')).toBe('');
 });
 
-test('the production example is also plain JavaScript', () => {
+test.each(libraries)('%s: the recipes are also plain JavaScript', (library) => {
   const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '--check'], {
-    input: example.code,
+    input: recipeFiles(library, files).code,
     encoding: 'utf8',
   });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
 });
 
-test('the documented servers pass the doctor, and the example serves through a planned failover and a crash', async ({
-  signal,
-}) => {
-  const servers = await startDocumentedServers();
-  await expectNoFindings(servers);
-  await using service = await startService(servers);
-  expect([await service.get('/live'), await service.get('/ready')]).toEqual(['OK', 'PONG']);
-  expect(await service.cache.wrap('answer', () => 42)).toBe(42);
-  expect(await service.cache.get('answer')).toBe(42);
-  const log = vi.spyOn(console, 'log').mockReturnValue();
-  for (const name of ['Ada', 'Ada again']) await service.sendLetter(name, 'order-1');
-  await service.sendLetter('Grace', 'order-2');
-  await eventually(() => expect(log.mock.calls).toEqual([['to Ada'], ['to Grace']]));
+test.for(libraries)(
+  '%s: the documented servers pass the doctor, and the recipes serve through a planned failover and a crash',
+  { timeout: 240_000 },
+  async (library, { signal }) => {
+    const servers = await startDocumentedServers();
+    await expectNoFindings(servers);
+    await using service = await startService(servers, library);
+    expect([await service.get('/live'), await service.get('/ready')]).toEqual(['OK', 'PONG']);
+    expect(await service.cache.wrap('answer', () => 42)).toBe(42);
+    expect(await service.cache.get('answer')).toBe(42);
+    const log = vi.spyOn(console, 'log').mockReturnValue();
+    for (const name of ['Ada', 'Ada again']) await service.sendLetter(name, 'order-1');
+    await service.sendLetter('Grace', 'order-2');
+    await eventually(() => expect(log.mock.calls).toEqual([['to Ada'], ['to Grace']]));
+    expect(await service.userOf(await service.logIn('Ada'))).toBe('Ada');
+    expect(await service.withLock('lock', () => service.withLock('lock', async () => 'twice'))).toBe('busy');
+    // A stall lets a request pass.
+    await eventually(async () => expect(await service.isAllowed('Ada', 1, 60_000)).toBe(false));
+    expect(await service.isAllowed('Grace', 1, 60_000)).toBe(true);
 
-  await retryIfRejected(async () => {
-    const old = await masterOf(servers);
-    await requestDuring(service, servers, async () => {
-      const failOver = (): unknown => servers.sentinels[0]?.command('SENTINEL', 'FAILOVER', 'mymaster');
-      await eventually(failOver, { timeoutMs: 30_000, intervalMs: 200 });
-      await untilReplicated(await masterOf(servers, old), 1);
+    await retryIfRejected(async () => {
+      const old = await masterOf(servers);
+      await requestDuring(service, servers, async () => {
+        const failOver = (): unknown => servers.sentinels[0]?.command('SENTINEL', 'FAILOVER', 'mymaster');
+        await eventually(failOver, { timeoutMs: 30_000, intervalMs: 200 });
+        await untilReplicated(await masterOf(servers, old), 1);
+      });
     });
-  });
 
-  const master = await masterOf(servers);
-  await untilReplicated(master, 2);
-  await expectNoFindings(servers);
-  master.process.kill('SIGKILL');
-  await requestDuring(service, servers, () => masterOf(servers, master));
-  const last = await masterOf(servers);
-  expect(console.info).toHaveBeenLastCalledWith(`The master is localhost:${last.port}`);
+    const master = await masterOf(servers);
+    await untilReplicated(master, 2);
+    await expectNoFindings(servers);
+    master.process.kill('SIGKILL');
+    expect(await service.isAllowed('Ada', 1, 60_000)).toBe(true);
+    await requestDuring(service, servers, () => masterOf(servers, master));
+    const last = await masterOf(servers);
+    expect(console.info).toHaveBeenLastCalledWith(`The master is localhost:${last.port}`);
 
-  // The shutdown begins while a keep-alive connection is busy.
-  const statuses = requestUntilClosed(service.url, signal);
-  await once(service.server, 'request');
-  await service[Symbol.asyncDispose]();
-  expect(new Set(await statuses)).toEqual(new Set([200]));
-  await eventually(async () => expect(await last.command('CLIENT', 'LIST')).not.toMatch(/user=app/));
-}, 240_000);
+    await service.sendLetter('Linus', 'order-3');
+    await eventually(() => expect(log).toHaveBeenLastCalledWith('to Linus'), { timeoutMs: 30_000 });
+
+    // The shutdown begins while a keep-alive connection is busy.
+    const statuses = requestUntilClosed(service.url, signal);
+    await once(service.server, 'request');
+    await service[Symbol.asyncDispose]();
+    expect(new Set(await statuses)).toEqual(new Set([200]));
+    await eventually(async () => expect(await last.command('CLIENT', 'LIST')).not.toMatch(/user=app/));
+  },
+);
 
 interface Recipes {
   readonly cache: Cache;
   readonly sendLetter: (to: string, jobId: string) => Promise<unknown>;
+  readonly logIn: (user: string) => Promise<string>;
+  readonly userOf: (id: string) => Promise<string | null>;
+  readonly withLock: (key: string, work: () => Promise<string>) => Promise<string>;
+  readonly isAllowed: (key: string, limit: number, windowMs: number) => Promise<boolean>;
 }
 
 interface Service extends Recipes, AsyncDisposable {
@@ -89,28 +105,24 @@ interface Service extends Recipes, AsyncDisposable {
   get(path: string): Promise<string>;
 }
 
-async function startService({ sentinels, localize }: DocumentedServers): Promise<Service> {
-  stubApplication(page);
+async function startService(servers: DocumentedServers, library: Library): Promise<Service> {
+  stubApplication(servers);
   vi.stubEnv('HOST', '127.0.0.1');
   vi.stubEnv('PORT', '0');
-  const { exports } = await runExample(
-    { ...example, code: localize(example.code) },
-    {
-      from,
-      sentinels: sentinels.map(({ host, port }) => ({ host, port })),
-      without: "process.once('SIGTERM', () => void shutDown());",
-      append: 'export { server, shutDown };',
-    },
-  );
-  const { cache, sendLetter, server, shutDown } = exports as unknown as Recipes & {
+  const { exports } = await runExample(recipeFiles(library, files), {
+    from,
+    sentinels: [],
+    without: "process.once('SIGTERM', () => void shutDown());",
+    append: 'export { server, shutDown };',
+  });
+  const { server, shutDown, ...recipes } = exports as unknown as Recipes & {
     server: HttpServer;
     shutDown: () => Promise<void>;
   };
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   let stopped: Promise<void> | undefined;
   return {
-    cache,
-    sendLetter,
+    ...recipes,
     server,
     url,
     get: async (path) => await (await fetch(url + path)).text(),

@@ -21,7 +21,10 @@ test('the CA variables of options.md reach the master over TLS, with the passwor
   await using cluster = await startCluster({ replicas: 0, sentinels: 1, tls, nodePassword: 'secret' });
   const folder = await tempFolder();
   await writeFile(join(folder, 'ca.crt'), tls.ca);
-  const variables = commandsWith(await readPage('options'), '_CA=').replaceAll('/etc/redis/tls', folder);
+  const variables = commandsWith(await readPage('reference/options'), '_CA=').replaceAll(
+    '/etc/redis/tls',
+    folder,
+  );
   await using resolver = createResolver(
     optionsFromEnv({
       ...parseEnv(variables),
@@ -38,7 +41,7 @@ test('the esbuild command of clients.md bundles ioredis into an ES module that l
   await writeFile(join(cwd, 'app.js'), "import { Redis } from 'ioredis'; console.log(typeof Redis);");
   const modules = join(import.meta.dirname, '../node_modules');
   const env = { NODE_PATH: modules, PATH: [join(modules, '.bin'), process.env['PATH']].join(delimiter) };
-  await run('sh', ['-ec', commandsWith(await readPage('clients'), 'esbuild')], { cwd, env });
+  await run('sh', ['-ec', commandsWith(await readPage('reference/clients'), 'esbuild')], { cwd, env });
   const { stdout } = await run(process.execPath, ['app.mjs'], { cwd });
   expect(stdout).toBe('function\n');
 });

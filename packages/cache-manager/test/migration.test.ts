@@ -53,7 +53,7 @@ async function yet(library: 'redis' | 'ioredis', keyPrefix = ''): Promise<Store>
   return { get, set, delete: del, disconnect: () => store.client.disconnect() };
 }
 
-// The rows of the table of cache stores in docs/migrate.md.
+// The rows of the table of cache stores in docs/reference/migrate.md.
 it.each<[string, (url: string) => Store | Promise<Store>, () => Keyv | Promise<Keyv>]>([
   ['@keyv/redis 6 with a namespace', (url) => createKeyv6(url, app), () => ours(app)],
   [

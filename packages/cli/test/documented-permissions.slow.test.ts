@@ -5,11 +5,11 @@ import { describe, expect, test } from 'vitest';
 import { longTimeoutFlag } from './doctor-support.ts';
 import { cli, flagsOf, priorities } from './switchover-support.ts';
 
-const manual = await readFile(new URL('../../../docs/security.md', import.meta.url), 'utf8');
+const manual = await readFile(new URL('../../../docs/reference/security.md', import.meta.url), 'utf8');
 
 function rules(pattern: RegExp): string[] {
   const [, found] = pattern.exec(manual) ?? [];
-  if (found === undefined) throw new Error(`docs/security.md does not match ${pattern}`);
+  if (found === undefined) throw new Error(`docs/reference/security.md does not match ${pattern}`);
   return found.replaceAll('\\', '').split(/\s+/);
 }
 

@@ -11,7 +11,7 @@ import { aContext, runProgram } from './program.ts';
 assertNoLeaks();
 
 const readme = await readFile(new URL('../README.md', import.meta.url), 'utf8');
-const manual = await readFile(new URL('../../../docs/cli.md', import.meta.url), 'utf8');
+const manual = await readFile(new URL('../../../docs/reference/cli.md', import.meta.url), 'utf8');
 const lines = [...readme.matchAll(/^```sh\n([^]*?)^```$/gm)]
   .flatMap(([, block = '']) => block.split('\n'))
   .filter((line) => /(^|\s)switchmaster /.test(line));

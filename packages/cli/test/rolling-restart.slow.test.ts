@@ -4,7 +4,7 @@ import { type Cluster, type ClusterNode, eventually, startCluster } from '@switc
 import { expect, test } from 'vitest';
 import { cli, type CliResult, Load } from './switchover-support.ts';
 
-const manual = await readFile(new URL('../../../docs/switchover.md', import.meta.url), 'utf8');
+const manual = await readFile(new URL('../../../docs/operations.md', import.meta.url), 'utf8');
 const steps =
   manual.split('\n## ').find((section) => section.startsWith('Restart or upgrade all hosts')) ?? '';
 const commands = steps.replaceAll(/\s+/g, ' ').match(/(?<=switchmaster )[^`]+/g) ?? [];

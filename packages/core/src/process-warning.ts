@@ -1,4 +1,4 @@
-/** Applications filter by these codes, so they must not change. docs/troubleshooting.md describes each. */
+/** Applications filter by these codes, so they must not change. docs/reference/troubleshooting.md describes each. */
 export type WarningCode =
   | 'SWITCHMASTER_CACHE_COMMAND_REJECTED'
   | 'SWITCHMASTER_CACHE_MAY_BE_STALE'

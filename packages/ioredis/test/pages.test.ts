@@ -34,25 +34,25 @@ async function missingOutput(page: string, sentinels: readonly Address[]): Promi
 }
 
 test('the examples of migrate.md run', async () => {
-  expect(await missingOutput(await read('migrate'), cluster.sentinels)).toEqual([]);
+  expect(await missingOutput(await read('reference/migrate'), cluster.sentinels)).toEqual([]);
 });
 
-test('the producer of production.md times out if it starts without Redis, and recovers', async () => {
+test('the producer of recipes.md times out if it starts without Redis, and recovers', async () => {
   await using own = await startCluster({ replicas: 1, sentinels: 1 });
   await own.stopSentinel(0);
-  const example = joinFiles(await read('production'), ['queue']);
-  const lines: string[] = example.code.match(/^(import|const (producer|queue)) [^;]*;/gm) ?? [];
+  const example = joinFiles(await read('recipes'), ['redis', 'queue']);
+  const lines: string[] = example.code.match(/^(import|export const redis|const queue) [^;]*;/gm) ?? [];
   lines.unshift("const resolver = { name: 'mymaster', sentinels: ['s1:26379'] };");
   const { exports } = await runExample(
     { ...example, code: lines.join('\n').replace('15_000', '300') },
     {
       from: import.meta.url,
       sentinels: own.sentinels,
-      append: "queue.on('error', () => {}); export { producer, queue };",
+      append: "queue.on('error', () => {}); export { queue };",
     },
   );
-  const { producer, queue } = exports as { producer: Redis; queue: Queue };
-  onTestFinished(() => producer.disconnect());
+  const { redis, queue } = exports as { redis: Redis; queue: Queue };
+  onTestFinished(() => redis.disconnect());
   await expect(queue.add('letter', {})).rejects.toThrow('Command timed out');
   await own.startSentinel(0);
   await eventually(() => queue.add('letter', {}));
@@ -60,12 +60,13 @@ test('the producer of production.md times out if it starts without Redis, and re
 
 type WithLock = (key: string, work: () => Promise<string>) => Promise<string>;
 
-/** Loads the lock of production.md, on a client like that of the page. */
+/** Loads the lock of recipes.md, on a client like that of the page. */
 async function lockRecipe({ sentinels }: Cluster): Promise<WithLock> {
-  const example = joinFiles(await read('production'), ['lock']);
+  const example = joinFiles(await read('recipes'), ['lock']);
   const client = `import { createRedis } from '@switchmaster/ioredis';
     export const redis = createRedis({ name: 'mymaster', sentinels: ['s1:26379'] }, { durable: true });
-    redis.on('error', () => {});`;
+    redis.on('error', () => {});
+    const send = (client, ...args) => client.call(...args);`;
   const code = `${client}\n${example.code}`;
   const { exports } = await runExample({ ...example, code }, { from: import.meta.url, sentinels });
   const { redis, withLock } = exports as { redis: Redis; withLock: WithLock };
@@ -73,7 +74,7 @@ async function lockRecipe({ sentinels }: Cluster): Promise<WithLock> {
   return withLock;
 }
 
-test('the lock of production.md is free again if its release meets a crash', async () => {
+test('the lock of recipes.md is free again if its release meets a crash', async () => {
   await using own = await startCluster({ replicas: 2, sentinels: 1 });
   const withLock = await lockRecipe(own);
   const master = await own.master();
@@ -89,7 +90,7 @@ test('the lock of production.md is free again if its release meets a crash', asy
   expect(await withLock('lock', async () => 'acquired')).toBe('acquired');
 });
 
-test('the lock of production.md waits for the replicas, and keeps its owner when the master crashes', async () => {
+test('the lock of recipes.md waits for the replicas, and keeps its owner when the master crashes', async () => {
   await using own = await startCluster({ replicas: 2, sentinels: 1 });
   const withLock = await lockRecipe(own);
   const [master, replicas] = [await own.master(), await own.replicas()];
@@ -120,7 +121,7 @@ test("the example of the proxy's README runs, on a free port", async () => {
 test('the `mapAddress` of kubernetes.md maps to the published port', async () => {
   await using node = await startFakeNode({ role: 'master' });
   await using sentinel = await startFakeSentinel({ master: { host: 'redis-1', port: node.port - 2 } });
-  const page = (await read('kubernetes')).replace('localhost:26381', 's1:26379');
+  const page = (await read('reference/kubernetes')).replace('localhost:26381', 's1:26379');
   expect(await missingOutput(page, [{ host: sentinel.host, port: sentinel.port }])).toEqual([]);
 });
 
@@ -132,7 +133,7 @@ test('the client of helm.md logs in to the sentinels and the master with the var
     nodePassword: password,
     sentinelPassword: password,
   });
-  const page = (await read('helm')).replace("['shop-redis:26379']", "['s1:26379']");
+  const page = (await read('reference/helm')).replace("['shop-redis:26379']", "['s1:26379']");
   const [, variable = ''] = /- name: (\w+)\s+valueFrom:/.exec(page) ?? [];
   vi.stubEnv(variable, password);
   onTestFinished(() => void vi.unstubAllEnvs());

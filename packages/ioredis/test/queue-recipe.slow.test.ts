@@ -6,13 +6,13 @@ import type { Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { expect, onTestFinished, test } from 'vitest';
 
-/** Starts the producer and the worker of production.md, without their logging. */
+/** Starts the producer and the worker of recipes.md, without their logging. */
 async function startRecipe({ sentinels }: Cluster): Promise<Queue> {
-  const page = await readFile(new URL('../../../docs/production.md', import.meta.url), 'utf8');
-  const example = joinFiles(page, ['queue']);
-  const resolver = "const resolver = { name: 'mymaster', sentinels: ['s1:26379'] };";
+  const page = await readFile(new URL('../../../docs/recipes.md', import.meta.url), 'utf8');
+  const example = joinFiles(page, ['redis', 'queue']);
+  const resolver = "const deployment = { name: 'mymaster', sentinels: ['s1:26379'] }, resolver = deployment;";
   const code = resolver + example.code.replaceAll(/console\.\w+/g, 'void ');
-  const append = 'export { queue, worker }; export const clients = [connection, producer];';
+  const append = 'export { queue, worker, clients };';
   const { exports } = await runExample({ ...example, code }, { from: import.meta.url, sentinels, append });
   const { queue, worker, clients } = exports as { queue: Queue; worker: Worker; clients: Redis[] };
   onTestFinished(async () => {

@@ -80,7 +80,7 @@ export async function expectDocumentedPermissions(project: TempProject, cluster:
     const line = `bin/switchmaster ${command} ${flags} --timeout-ms 20000`;
     return await project.shell(withLocalAddresses(line, cluster), { REDISCLI_AUTH: 'secret' });
   };
-  const rules = (cell: RegExp): string => extract('docs/security.md', cell).replaceAll('\\', '');
+  const rules = (cell: RegExp): string => extract('docs/reference/security.md', cell).replaceAll('\\', '');
   const report = await runWithAcl(
     rules(/^\| `doctor`.*`(.+)`/m),
     rules(/^\| `doctor`.*?`(\+.+?)`/m),

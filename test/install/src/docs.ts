@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { parseExamples, type Example } from '@switchmaster/test-support/examples';
+import { parseExamples, withoutWaiting, type Example } from '@switchmaster/test-support/examples';
 import { withInstallLines } from './install-lines.ts';
 
 export const root: string = resolve(import.meta.dirname, '../../..');
@@ -64,7 +64,7 @@ export function guides(): Guide[] {
 function examplesOf(page: string): Example[] {
   const all = parseExamples(readDoc(page).replaceAll('```js\n// Run', '```ts\n// Run'));
   if (!page.includes('nestjs'))
-    return all.filter(({ code }, index) => index === 0 || code.includes('require('));
+    return all.filter(({ code }, index) => index === 0 || code.includes('require(')).map(withoutWaiting);
   // The quick start has a module and a service, but no `main.ts`.
   const code = `${all[0]?.code}${nestMain}`;
   return [{ heading: 'Quick start', code, expectedOutput: ['visits: 1'] }];

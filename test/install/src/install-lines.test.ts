@@ -45,10 +45,10 @@ test.each([
   expect(readme).toContain(`\ngit clone ${url} switchmaster && cd switchmaster\nnpx `);
   expect(withInstallLines(readme, release)).toBe(readme);
 
-  const versions = withInstallLines(readDoc('docs/versions.md'), release);
+  const versions = withInstallLines(readDoc('docs/reference/versions.md'), release);
   expect(versions).toContain(`\nnpm install --allow-git=root switchmaster@git+${url} ioredis\n`);
   // `check:install` must install this commit, not the remote one.
-  expect(withInstallLines(versions, unpublished)).toBe(readDoc('docs/versions.md'));
+  expect(withInstallLines(versions, unpublished)).toBe(readDoc('docs/reference/versions.md'));
 });
 
 test.each(['guard', 'proxy'])(

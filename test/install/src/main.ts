@@ -69,7 +69,7 @@ await check('the Containerfiles and the sidecar', async () => {
   );
   await installGlobally(project, buildScriptOf(proxy));
   for (const file of [proxy, guard]) await expectService(project, containerCommand(file), cluster);
-  await expectService(project, sidecarCommand('docs/kubernetes.md', proxy), cluster);
+  await expectService(project, sidecarCommand('docs/reference/kubernetes.md', proxy), cluster);
 });
 await pods;
 
@@ -77,7 +77,8 @@ for (const { adapter, library, code } of unmodifiedApps) {
   await check(`a mounted preload hook for ${adapter}`, async () => {
     await using host = await TempProject.create();
     await using image = await TempProject.create([library]);
-    const recipe = (part: RegExp): string => extract('docs/clients.md', part).replace('ioredis', adapter);
+    const recipe = (part: RegExp): string =>
+      extract('docs/reference/clients.md', part).replace('ioredis', adapter);
     await host.shell(`${recipe(/^npm install .*/m)}\nmv hook mounted`);
     await image.write('app.js', withClusterAddresses(code));
     const variable = recipe(/NODE_OPTIONS=".*"/).replace('/opt/hook', join(host.path, 'mounted'));
@@ -117,7 +118,9 @@ for (const install of ['npm install', 'pnpm add']) {
   }
   await check(`${install}, from git: a client that follows a failover, and the doctor`, async () => {
     await using project = await TempProject.create();
-    await project.shell(extract('docs/versions.md', new RegExp(`^${install}.* switchmaster@git.*`, 'm')));
+    await project.shell(
+      extract('docs/reference/versions.md', new RegExp(`^${install}.* switchmaster@git.*`, 'm')),
+    );
     await expectDoctor(project);
     expectLine(await project.runFile('follow.mjs', withClusterAddresses(failoverApp)), 'moved: value');
     if (install === 'npm install')
@@ -150,7 +153,7 @@ await check("Cacheable's tags after a crash", expectTagsAfterCrash);
 
 await check('pnpm add, from git: single packages by path', async () => {
   await using project = await TempProject.create();
-  await project.shell(extract('docs/versions.md', /^pnpm add .*#path:.*/m));
+  await project.shell(extract('docs/reference/versions.md', /^pnpm add .*#path:.*/m));
   expectLine(await project.runFile('ping.mjs', withClusterAddresses(pingApp)), 'PONG');
 });
 

@@ -109,7 +109,7 @@ function injectFault(world: Deployment, guards: readonly GuardAgent[], fault: Gu
       clock.after(fault.lagMs, () => master?.crash());
       return;
     case 'leader':
-      // A known limit, see docs/guard.md: a sentinel that missed the election may start a second failover. So the
+      // A known limit, see docs/reference/guard.md: a sentinel that missed the election may start a second failover. So the
       // leader only crashes once all sentinels have voted.
       return world.addTrigger({
         channel: fault.step,

@@ -32,7 +32,7 @@ export type Decision =
 export const wait = (why: GuardReason, until: number): Decision => ({ do: 'wait', why, until });
 export const deferToSentinels = (why: GuardReason): Decision => ({ do: 'leave', why });
 
-/** Options of the guard, which starts a failover without waiting for `down-after-milliseconds`. See docs/guard.md. */
+/** Options of the guard, which starts a failover without waiting for `down-after-milliseconds`. See docs/reference/guard.md. */
 export interface GuardOptions {
   /**
    * How long to wait for a crashed master to restart, in milliseconds. Default: 200. Set it above the restart time

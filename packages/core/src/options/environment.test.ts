@@ -204,8 +204,8 @@ describe('optionsFromEnv()', () => {
     );
   });
 
-  it('reads exactly the variables listed in docs/options.md', async () => {
-    const page = await readFile(new URL('../../../../docs/options.md', import.meta.url), 'utf8');
+  it('reads exactly the variables listed in docs/reference/options.md', async () => {
+    const page = await readFile(new URL('../../../../docs/reference/options.md', import.meta.url), 'utf8');
     const [table = ''] = /^\| setting +\| variables .*(\n\|.*)+/m.exec(page) ?? [];
     const listed = table.split('\n').flatMap(variablesIn);
     expect(new Set(listed)).toEqual(new Set(keys.flatMap((key) => envVarNamesFor(key))));

@@ -217,7 +217,7 @@ it.runIf(isLinux).each([
 });
 
 it('all Helm values that remove the sync delay also enable the append-only file', async () => {
-  const page = await readFile(new URL('../../../../docs/helm.md', import.meta.url), 'utf8');
+  const page = await readFile(new URL('../../../../docs/reference/helm.md', import.meta.url), 'utf8');
   const blocks = page.split('```').filter((block) => /^yaml.*repl-diskless-sync-delay/s.test(block));
   expect(blocks.length).toBeGreaterThan(0);
   for (const block of blocks) expect(block).toMatch(/^ +(- )?appendonly( yes|: 'yes')/m);

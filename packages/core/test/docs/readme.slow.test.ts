@@ -21,7 +21,9 @@ assertNoLeaks();
 const pages = await Promise.all(
   [
     '../../README.md',
-    ...['options', 'guard', 'events', 'troubleshooting'].map((page) => `../../../../docs/${page}.md`),
+    ...['options', 'guard', 'events', 'troubleshooting'].map(
+      (page) => `../../../../docs/reference/${page}.md`,
+    ),
   ].map((path) => readFile(new URL(path, import.meta.url), 'utf8')),
 );
 const readme = pages.join('\n');
@@ -145,7 +147,7 @@ describe('the options table', () => {
     },
   );
 
-  it('has the right guard defaults in docs/guard.md', () => {
+  it('has the right guard defaults in docs/reference/guard.md', () => {
     const { guard } = parseResolverOptions({ name: 'm', sentinels: ['s1'], guard: true });
     const output = [...table('guard')].map(([name, [, value]]) => [name.replace('guard.', ''), value]);
     expect(Object.fromEntries(output)).toEqual(

@@ -18,7 +18,10 @@ import {
   type ResolverOptions,
 } from '../../src/index.ts';
 
-const page = await readFile(new URL('../../../../docs/troubleshooting.md', import.meta.url), 'utf8');
+const page = await readFile(
+  new URL('../../../../docs/reference/troubleshooting.md', import.meta.url),
+  'utf8',
+);
 const table = page.split('<!-- messages -->\n\n')[1]?.split('\n\n')[0] ?? '';
 const quotes = [...table.matchAll(/^\| `([^`]+)`/gm)].map(([, quote = '']) => quote);
 
@@ -29,22 +32,15 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
+type Causes = Readonly<Record<string, (pattern: RegExp) => Promise<void>>>;
+
 /** Causes each error of the table, and checks its message. */
-const causes: Readonly<Record<string, (pattern: RegExp) => Promise<void>>> = {
+const causes: Causes = {
   'No sentinel replied for master': async (pattern) => {
     await using sentinel = await startFakeSentinel({ host: loopback });
     await sentinel.refuse();
     await expectDiagnosis({ name, sentinels: [{ host: sentinel.host, port: sentinel.port }] }, pattern);
   },
-  "No master named '…' is monitored by": (pattern) =>
-    expectDiagnosis({ name: 'other', sentinels: cluster.sentinels }, pattern),
-  'is a Redis node, not a sentinel': async (pattern) =>
-    expectDiagnosis({ name, sentinels: [(await cluster.master()).address] }, pattern),
-  'rejected the connection: WRONGPASS': (pattern) =>
-    expectDiagnosis(
-      { name, sentinels: cluster.sentinels, node: { username: 'nobody', password: 'x' } },
-      pattern,
-    ),
   'denied …: NOPERM': async (pattern) => {
     allowWarning(/denied SUBSCRIBE/);
     await cluster.sentinelHandles[0]?.command('ACL', 'SETUSER', 'limited', 'on', '>secret');
@@ -77,6 +73,24 @@ const causes: Readonly<Record<string, (pattern: RegExp) => Promise<void>>> = {
       pattern,
       async (stream) => void stream.write('SET key value\r\n'),
     ),
+  "The resolver for '…' is closed": async (pattern) => {
+    const resolver = createResolver({ name, sentinels: cluster.sentinels });
+    await resolver.close();
+    await expect(resolver.master()).rejects.toThrow(pattern);
+  },
+};
+
+/** The page omits these errors, because they contain their own advice. */
+const withAdvice: Causes = {
+  "No master named '…' is monitored by …. Check that `name` matches": (pattern) =>
+    expectDiagnosis({ name: 'other', sentinels: cluster.sentinels }, pattern),
+  'is a Redis node, not a sentinel. Use the Sentinel port': async (pattern) =>
+    expectDiagnosis({ name, sentinels: [(await cluster.master()).address] }, pattern),
+  'rejected the connection: WRONGPASS…Check …node.password': (pattern) =>
+    expectDiagnosis(
+      { name, sentinels: cluster.sentinels, node: { username: 'nobody', password: 'x' } },
+      pattern,
+    ),
   'took effect is unknown. Check before you retry it': (pattern) =>
     expectReply({ reconnect: true }, pattern, async (stream) => {
       const master = await cluster.master();
@@ -89,11 +103,6 @@ const causes: Readonly<Record<string, (pattern: RegExp) => Promise<void>>> = {
       });
       await master.command('CLIENT', 'KILL', 'ID', id);
     }),
-  "The resolver for '…' is closed": async (pattern) => {
-    const resolver = createResolver({ name, sentinels: cluster.sentinels });
-    await resolver.close();
-    await expect(resolver.master()).rejects.toThrow(pattern);
-  },
 };
 
 it('every message in the troubleshooting page has a test', () => expect(quotes).toEqual(Object.keys(causes)));
@@ -105,7 +114,7 @@ it('the troubleshooting page lists exactly the codes of the process warnings', a
   expect(new Set(page.match(/(?<=^\| `)SWITCHMASTER_\w+/gm))).toEqual(codes);
 });
 
-it.each(Object.entries(causes))('a real error contains "%s"', async (quote, cause) => {
+it.each(Object.entries({ ...causes, ...withAdvice }))('a real error contains "%s"', async (quote, cause) => {
   expect.hasAssertions();
   await cause(new RegExp(quote.replaceAll('.', '\\.').replaceAll('…', '.+')));
 });

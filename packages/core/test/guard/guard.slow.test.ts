@@ -15,7 +15,7 @@ import { assertNoLeaks, Recorder, within } from '../support/index.ts';
 
 assertNoLeaks();
 
-const page = await readFile(new URL('../../../../docs/security.md', import.meta.url), 'utf8');
+const page = await readFile(new URL('../../../../docs/reference/security.md', import.meta.url), 'utf8');
 const [, guardRules = ''] = /^\| `guard`.*`(\+.+)`/m.exec(page.replaceAll('\\', '')) ?? [];
 const userOn = (kind: 'sentinel' | 'node'): string =>
   ['user guard', ...aclRulesOf(kind), ...(kind === 'sentinel' ? [guardRules] : [])].join(' ');

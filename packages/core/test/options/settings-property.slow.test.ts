@@ -11,7 +11,7 @@ import { Random } from '@switchmaster/test-support/random';
 
 /*
  * For any mix of URL parts and variables, each one changes the resulting options, is overridden by a precedence that
- * docs/options.md states, or is named in a message.
+ * docs/reference/options.md states, or is named in a message.
  */
 
 const folder = mkdtempSync(join(tmpdir(), 'settings-'));
@@ -128,7 +128,7 @@ function evaluate(mix: Mix, urlVariable: string): { options?: string; messages: 
   }
 }
 
-/** The precedences of docs/options.md. */
+/** The precedences of docs/reference/options.md. */
 function isOverridden(input: string, mix: Mix): boolean {
   const isSet = (key: EnvironmentKey): boolean => envVarNamesFor(key).some((name) => name in mix);
   const hasPassword = (kind: 'node' | 'sentinel'): boolean =>

@@ -1,0 +1,44 @@
+// Runs the files of docs/recipes.md on the servers of docs/production.md.
+
+import { parseEnv } from 'node:util';
+// Loaded here, so that compiling them does not count toward a test's timeout.
+import '@switchmaster/ioredis';
+import '@switchmaster/node-redis';
+import { type Example, joinFiles, runExample } from '@switchmaster/test-support/readme';
+import { onTestFinished, vi } from 'vitest';
+import { blocksOf, type DocumentedServers, readPage } from './documented-servers.ts';
+
+export const libraries = ['ioredis', 'node-redis'] as const;
+export type Library = (typeof libraries)[number];
+
+const [production, recipes] = await Promise.all([readPage('production'), readPage('recipes')]);
+
+/** These files of the page, after those that create the clients. */
+export function recipeFiles(library: Library, names: readonly string[]): Example {
+  return joinFiles(recipes, ['resolver', 'redis', ...names], library);
+}
+
+/** Sets the documented variables, and silences the recipes' logging. */
+export function stubApplication({ sentinels, localize }: DocumentedServers): void {
+  const variables = blocksOf(production, 'ini').find((block) => block.startsWith('# .env')) ?? '';
+  for (const [name, value] of Object.entries(parseEnv(localize(variables)))) vi.stubEnv(name, value);
+  vi.stubEnv('REDIS_SENTINELS', sentinels.map(({ host, port }) => `${host}:${port}`).join());
+  // The `loss` event also counts writes that were never acknowledged.
+  for (const method of ['info', 'warn', 'error'] as const) vi.spyOn(console, method).mockReturnValue();
+}
+
+/** Returns the exports of a recipe. Its clients stay open until the test ends. */
+export async function loadRecipe(
+  servers: DocumentedServers,
+  library: Library,
+  name: string,
+): Promise<unknown> {
+  stubApplication(servers);
+  const { exports } = await runExample(recipeFiles(library, [name]), {
+    from: import.meta.url,
+    sentinels: [],
+    append: 'export const close = () => (closeClients(), resolver.close());',
+  });
+  onTestFinished(exports['close'] as () => Promise<void>);
+  return exports;
+}
