@@ -1,5 +1,6 @@
 // Splits a file in the syntax of `redis.conf` into directives.
 
+import { glob } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { validate } from '@switchmaster/core/internal';
 import { splitInline } from '@switchmaster/core/internal/cli';
@@ -15,19 +16,45 @@ export interface Line {
 /** The arguments of one line. The first is the directive, in lowercase. */
 export type Directive = readonly string[];
 
-const maxIncludes = 16;
-
-/** The lines of a file, with those of the files that it includes. */
-export async function linesOf(content: string, file: string, depth = 0): Promise<Line[]> {
-  const lines = content.split(/\r\n?|\n/).map(async (text, index) => {
+/**
+ * The lines of a file, with those of the files that it includes.
+ *
+ * @param parents The files that include this one, directly or not.
+ */
+export async function linesOf(
+  content: string,
+  file: string,
+  parents: readonly string[] = [],
+): Promise<Line[]> {
+  const parts: Line[][] = [];
+  for (const [index, text] of content.split(/\r\n?|\n/).entries()) {
     const [directive, path] = splitArgs(text) ?? [];
     const line = { text, file, number: index + 1 };
-    if (directive !== 'include' || path === undefined || depth > maxIncludes) return [line];
-    expectVisible(line);
-    const included = resolve(dirname(file), path);
-    return await linesOf(await readText(included, `${file}: \`include\``), included, depth + 1);
-  });
-  return (await Promise.all(lines)).flat();
+    const isInclude = directive === 'include' && path !== undefined;
+    parts.push(isInclude ? await includedLines(path, line, [...parents, resolve(file)]) : [line]);
+  }
+  return parts.flat();
+}
+
+async function includedLines(path: string, line: Line, parents: readonly string[]): Promise<Line[]> {
+  expectVisible(line);
+  const parts: Line[][] = [];
+  for (const file of await filesMatching(path, dirname(line.file))) {
+    if (parents.includes(file))
+      throw new UsageError(`${line.file}: line ${line.number} includes ${file} in itself`);
+    parts.push(await linesOf(await readText(file, `${line.file}: \`include\``), file, parents));
+  }
+  return parts.flat();
+}
+
+/** As in Redis 7, the files of a pattern are read in alphabetical order, and it may match none. */
+async function filesMatching(path: string, folder: string): Promise<string[]> {
+  if (!/[*?[]/.test(path)) return [resolve(folder, path)];
+  const entries = await Array.fromAsync(glob(path, { cwd: resolve(folder), withFileTypes: true }));
+  return entries
+    .filter((entry) => !entry.isDirectory())
+    .map(({ parentPath, name }) => resolve(folder, parentPath, name))
+    .toSorted();
 }
 
 /** @throws UsageError for a line that would be misread. */
