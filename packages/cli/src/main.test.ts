@@ -16,6 +16,9 @@ it.each([
   [['doctor', '--uri=redis://:s3cret@s1'], "unknown option '--uri=redis://...'"],
   [['doctor', '--password=s3cret'], "unknown option '--password=...'"],
   [['switchover', '--to=redis://:s3cret@s1'], "argument 'redis://...' is invalid"],
+  [['drill', '--client-options', '{password:"s3cret"}'], '--client-options: expected a JSON object'],
+  [['drill', '--client-options', '{password:', 's3cret}'], '--client-options: expected a JSON object'],
+  [['doctor', '--name', 'm,password=s3cret'], '--name: expected a master name'],
   [['redis://:s3cret@s1'], "unknown command 'redis://...'"],
 ])('the error for %j does not show the password', async (argv, message) => {
   const { stdout, stderr } = await runProgram([...argv, '--json']);

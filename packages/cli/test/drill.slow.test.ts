@@ -50,7 +50,7 @@ describe('a drill', () => {
   test.each([
     [['--fault', 'fire'], 'Allowed choices are failover, kill-connection, pause'],
     [['--client', 'jedis'], 'Allowed choices are core, ioredis, node-redis'],
-    [['--client-options', '[1]'], 'Expected a JSON object'],
+    [['--client-options', '[1]'], 'expected a JSON object'],
     [['--rate', '0'], 'Expected a whole number from 1 to 5000'],
     [['--prefix', 'a*'], 'Expected letters, digits'],
     [['--pause-ms', '60000'], 'Expected a whole number from 1 to 10000'],

@@ -2,20 +2,13 @@ import { formatAddress, isSwitchmasterError, type ServerOptions } from '@switchm
 import { parseSetting } from '@switchmaster/core/internal';
 import { createServers } from '@switchmaster/core/internal/cli';
 import type { Command } from 'commander';
-import {
-  checkEnvironment,
-  misspelledVariables,
-  ownVariables,
-  type Environment,
-  settingsFromRedisVariables,
-  settingsFromEnvironment,
-  variableOf,
-} from './environment.ts';
+import { checkEnvironment, type Environment, settingsFromEnvironment, variableOf } from './environment.ts';
 import { fileName, settingsFromFile } from './file.ts';
 import { addConnectionFlags, defaultTimeoutMs, flagOf, settingsFromFlags } from './flags.ts';
 import { Origins, type SettingPath, type Source } from './origin.ts';
 import { sharedPassword } from './shared-password.ts';
-import { dropOverridden, dropForeignEnv } from './precedence.ts';
+import { dropOverridden } from './precedence.ts';
+import { redisVariablesFor } from './redis-variables.ts';
 import { discoverMasterNames, pointsToSentinel } from './names.ts';
 import type { ConnectionOptions, UnnamedConnectionOptions } from '../servers/connection-options.ts';
 import { PasswordReader } from './password-reader.ts';
@@ -71,11 +64,23 @@ export async function readAllConnectionOptions(
 ): Promise<readonly ConnectionOptions[]> {
   const passwords = new PasswordReader(context);
   const all: ConnectionOptions[] = [];
-  for (const resolved of await readSettings(command, context)) {
+  const note = notesOn(context);
+  for (const resolved of await readSettings(command, context, note)) {
     checkVariables?.(resolved.env);
-    all.push(...(await optionsFrom(resolved, passwords, context, timedOut)));
+    all.push(...(await optionsFrom(resolved, passwords, context, timedOut, note)));
   }
   return all;
+}
+
+type Note = (line: string) => void;
+
+/** Prints each line once, although the settings of each master in a config file are checked separately. */
+function notesOn({ stderr }: Context): Note {
+  const printed = new Set<string>();
+  return (line) => {
+    if (!printed.has(line)) stderr.write(`${line}\n`);
+    printed.add(line);
+  };
 }
 
 async function optionsFrom(
@@ -83,6 +88,7 @@ async function optionsFrom(
   passwords: PasswordReader,
   context: Context,
   timedOut: TimedOutServers,
+  note: Note,
 ): Promise<ConnectionOptions[]> {
   const timeoutMs = settings.timeoutMs ?? defaultTimeoutMs;
   const unnamed = {
@@ -96,7 +102,7 @@ async function optionsFrom(
   };
   context.hasSharedPassword = settings.auth !== undefined;
   try {
-    for (const line of checkEnvironment(env, settings, unnamed.sentinels)) context.stderr.write(`${line}\n`);
+    for (const line of checkEnvironment(env, settings, unnamed.sentinels)) note(line);
     const given = settings.url ?? singlePlainUrl(settings.sentinels);
     const url = given === undefined ? undefined : await effectiveUrl(given, unnamed, context);
     const options = { ...unnamed, sentinels: url ?? unnamed.sentinels };
@@ -147,31 +153,23 @@ interface ResolvedSettings {
   readonly env: Environment;
 }
 
-async function readSettings(command: Command, context: Context): Promise<ResolvedSettings[]> {
+async function readSettings(command: Command, context: Context, note: Note): Promise<ResolvedSettings[]> {
   const { config: configFlag, ...flags } = asUsage(() => settingsFromFlags(command));
   const { config, ...environment } = settingsFromEnvironment(context.env);
   const overrides = mergeSettings([environment, flags]);
   const masters = await settingsFromFile(configFlag ?? config, overrides);
   const variables = { settings: environment, nameOf: (path: SettingPath) => variableOf(path, context.env) };
-  const notes = new Set<string>();
-  const note = (line: string): void => void notes.add(line);
-  const resolved = masters.map((file) => {
-    const explicit = [
-      dropOverridden(overrides, file, note),
-      dropOverridden(flags, variables, note),
-      { settings: flags, nameOf: (path: SettingPath) => flagOf(path, command) },
-    ];
-    const redisVariables = { ...variables, settings: settingsFromRedisVariables(context.env) };
-    const redis = dropForeignEnv(mergeSettings(explicit.map(({ settings }) => settings)), redisVariables);
-    const sources = withSharedPassword([redis, ...explicit], context.env);
+  const resolved = masters.map((master) => {
+    const file = dropOverridden(overrides, master, note);
+    const own = dropOverridden(flags, variables, note);
+    const redis = redisVariablesFor({ file: file.settings, own: own.settings, flags }, context.env);
+    const flagSource = { settings: flags, nameOf: (path: SettingPath) => flagOf(path, command) };
+    const redisSource = { ...variables, settings: redis.settings };
+    const sources = withSharedPassword([redisSource, file, own, flagSource], context.env);
     const origins = new Origins(sources);
     const settings = mergeSettings(sources.map((source) => source.settings));
     assertUsernameKept(settings, origins);
-    // Variables that name no address in use may be meant for another program.
-    const usesOwnVariables = hasAddress(environment) && !hasAddress(flags);
-    const own = usesOwnVariables ? ownVariables(context.env) : misspelledVariables(context.env);
-    const env = hasAddress(redis.settings) ? context.env : own;
-    return { settings, origins, env };
+    return { settings, origins, env: redis.env };
   });
   const ofAllMasters = Origins.merge(resolved.map(({ origins }) => origins));
   context.translate = (message) => explainAuthCode(ofAllMasters.translate(message));
@@ -179,7 +177,6 @@ async function readSettings(command: Command, context: Context): Promise<Resolve
   // That address is not dialed, because the file may be a copy from another host.
   if (ownPort && (overrides.url ?? overrides.sentinels) === undefined)
     context.unreachableHint = `If the config file's own sentinel runs on this host, add -h 127.0.0.1 -p ${ownPort}.`;
-  for (const line of notes) context.stderr.write(`${line}\n`);
   return resolved;
 }
 
@@ -198,10 +195,6 @@ function assertUsernameKept({ url, sentinels, node }: Settings, origins: Origins
   const username = usernameIn(urlIn(url ?? sentinels)) ?? 'default';
   if (password === undefined || username === 'default' || node?.username !== undefined) return;
   throw new UsageError(`${password} would replace the URL's username too. Pass --node-username as well`);
-}
-
-function hasAddress({ url, sentinels }: Settings): boolean {
-  return (url ?? sentinels) !== undefined;
 }
 
 function locationOf({ url, sentinels }: Settings): NonNullable<Settings['sentinels']> {

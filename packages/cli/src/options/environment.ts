@@ -2,8 +2,8 @@ import { parseLocation } from '@switchmaster/core/internal';
 import {
   checkVariables,
   envVarNamesFor,
-  foreignVariablesIn,
   settingsFromEnv,
+  unknownVariablesIn,
 } from '@switchmaster/core/internal/cli';
 import { asUsage } from '../terminal/errors.ts';
 import type { SettingPath } from './origin.ts';
@@ -15,18 +15,8 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 /** Reads the `SWITCHMASTER_*` variables, which are named after the flags: `SWITCHMASTER_NODE_CA` for `--node-ca`. */
 export function settingsFromEnvironment(env: Environment): Settings & { readonly config?: string } {
   const config = env['SWITCHMASTER_CONFIG']?.trim();
-  return { ...read(env, /^SWITCHMASTER_/), ...(config && { config }) };
-}
-
-/**
- * Reads the `REDIS_*` variables. They may be meant for another program, so they are ignored if they point to a
- * standalone node.
- */
-export function settingsFromRedisVariables(env: Environment): Settings {
-  const settings = read(env, /^REDIS_/);
-  return settings.url === undefined || /sentinel:/i.test(settings.url)
-    ? settings
-    : { sentinel: {}, node: {} };
+  // `REDIS_SENTINEL_PORT` is the default port of `SWITCHMASTER_SENTINEL` too.
+  return { ...readVariables(env, /^SWITCHMASTER_|^REDIS_SENTINEL_PORT$/), ...(config && { config }) };
 }
 
 /** Refuses the variables that ask for TLS or credentials that `settings` lack, and returns the warnings about others. */
@@ -43,7 +33,7 @@ export function ownVariables(env: Environment): Environment {
 
 /** Such as `SWITCHMASTER_TLS`. They are meant for no other program, wherever the address comes from. */
 export function misspelledVariables(env: Environment): Environment {
-  return Object.fromEntries(foreignVariablesIn(ownVariables(env)).map(({ name, text }) => [name, text]));
+  return Object.fromEntries(unknownVariablesIn(env).map((name) => [name, env[name]]));
 }
 
 /** The name of the environment variable that holds a setting. If none is set, returns the name to recommend. */
@@ -57,7 +47,7 @@ function only(env: Environment, prefix: RegExp): Environment {
   return Object.fromEntries(Object.entries(env).filter(([name]) => prefix.test(name)));
 }
 
-function read(env: Environment, prefix: RegExp): Settings {
+export function readVariables(env: Environment, prefix: RegExp): Settings {
   const { database: _, ...settings } = asUsage(() => settingsFromEnv(only(env, prefix)));
   return settings;
 }

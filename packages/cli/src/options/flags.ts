@@ -75,6 +75,7 @@ export function settingsFromFlags(command: Command): Settings & { readonly confi
     readonly timeoutMs?: string;
     readonly config?: string;
   }>();
+  parseSetting.checkMasterName(name, '--name');
   const hasAddress = host !== undefined || port !== undefined;
   const sentinels = [...sentinel, ...(hasAddress ? [joinHostPort(host, port)] : [])];
   return {

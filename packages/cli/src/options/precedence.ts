@@ -21,7 +21,7 @@ export function dropOverridden(
 }
 
 /** A URL can contain the master name and the node credentials, so it conflicts with `name` and `node`. */
-function dropConflicts(overrides: Settings, settings: Settings): Settings {
+export function dropConflicts(overrides: Settings, settings: Settings): Settings {
   const { name, url, ...rest } = settings;
   const isNamed = masterNameInUrl(overrides.url) !== undefined;
   const isRenamed = overrides.name !== undefined && masterNameInUrl(url) !== undefined;
@@ -45,12 +45,10 @@ function withoutForeignCredentials(settings: Settings, overrides: Settings): Set
   return rest;
 }
 
-/** Drops the `REDIS_*` variables unless they point to the servers in use. */
-export function dropForeignEnv(overrides: Settings, { settings, nameOf }: Source): Source {
-  const overrideKeys = addressKeysOf(overrides);
+/** Whether `settings` have an address that includes all servers of `overrides`, which may have none. */
+export function namesServersOf(settings: Settings, overrides: Settings): boolean {
   const settingsKeys = addressKeysOf(settings);
-  const isForeign = overrideKeys && !(settingsKeys && overrideKeys.isSubsetOf(settingsKeys));
-  return { settings: isForeign ? {} : dropConflicts(overrides, settings), nameOf };
+  return settingsKeys !== undefined && (addressKeysOf(overrides)?.isSubsetOf(settingsKeys) ?? true);
 }
 
 function withoutCredentials(server: ServerSettings = {}): ServerSettings {

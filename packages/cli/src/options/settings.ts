@@ -1,4 +1,5 @@
 import type { SentinelSetOptions } from '@switchmaster/core';
+import { parseSetting } from '@switchmaster/core/internal';
 import type { DeploymentEnvironment, ServerEnvironment, ServerKind } from '@switchmaster/core/internal/cli';
 
 export type ServerSettings = ServerEnvironment;
@@ -14,6 +15,14 @@ export interface Settings extends Partial<Omit<DeploymentEnvironment, 'sentinels
   readonly keyPassphrase?: string;
   /** The port of the sentinel that a `sentinel.conf` belongs to, if `sentinels` lacks that sentinel. */
   readonly ownPort?: string;
+}
+
+export function hasAddress({ url, sentinels }: Settings): boolean {
+  return (url ?? sentinels) !== undefined;
+}
+
+export function usesTls(server: ServerSettings = {}): boolean {
+  return server.tls ?? parseSetting.tlsTexts.some((key) => server[key] !== undefined);
 }
 
 /** Merges the settings of several sources. Later sources take precedence over earlier ones. */

@@ -1,5 +1,4 @@
-import { parseSetting } from '@switchmaster/core/internal';
-import type { ServerSettings, Settings } from './settings.ts';
+import { usesTls, type Settings } from './settings.ts';
 import { hasLogin, urlIn } from './url.ts';
 
 /**
@@ -11,8 +10,4 @@ export function sharedPassword({ auth, url, sentinels, node, sentinel }: Setting
   const hasSentinelTls = usesTls(sentinel) || /^\s*(redis|valkey)s/i.test(urlIn(url ?? sentinels) ?? '');
   const isExposed = usesTls(node) && !hasSentinelTls;
   return { node: { password: auth }, sentinel: isExposed ? {} : { password: auth } };
-}
-
-function usesTls(server: ServerSettings = {}): boolean {
-  return server.tls ?? parseSetting.tlsTexts.some((key) => server[key] !== undefined);
 }

@@ -11,6 +11,7 @@ export { countKeys, lossOnResync, mayReplaceMaster } from '../guard/restarted-ma
 export { settingsFromEnv } from '../options/environment.ts';
 export { checkVariables } from '../options/refusals/check-variables.ts';
 export { foreignVariablesIn } from '../options/refusals/foreign-variables.ts';
+export { unknownVariablesIn } from '../options/refusals/unknown-variables.ts';
 export { databaseIn, splitUrls, urlParts, type UrlParts } from '../options/url-parts.ts';
 export { formatDeploymentUrl, parseDeploymentUrl } from '../options/url.ts';
 export { envVarNamesFor, type DeploymentEnvironment, type ServerEnvironment } from '../options/variables.ts';

@@ -8,6 +8,7 @@ import { credentialOrigins, parseTls, type ServerOptions } from './server.ts';
 import * as setting from './settings.ts';
 import { checkVariables } from './refusals/check-variables.ts';
 import { foreignSentinelVariables } from './refusals/variable-warnings.ts';
+import { unknownVariablesIn } from './refusals/unknown-variables.ts';
 import { expandJsonAddresses } from './json-addresses.ts';
 import { splitUrls } from './url-parts.ts';
 import { formatDeploymentUrl, isUrl, parseSentinelUrl, splitAddresses } from './url.ts';
@@ -81,7 +82,7 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
 }
 
 function noAddressError(env: Environment): SwitchmasterError {
-  const foreign = foreignSentinelVariables(env).join(', ');
+  const foreign = [...foreignSentinelVariables(env), ...unknownVariablesIn(env)].join(', ');
   const hint = 'Set REDIS_SENTINELS (such as s1:26379,s2:26379), REDIS_URL or REDIS_HOST.';
   const unread = foreign && ` switchmaster does not read ${foreign}.`;
   return new SwitchmasterError(
@@ -191,6 +192,7 @@ function toPort(text: string, name: string): number {
 }
 
 function toName(text: string, name: string): string {
+  setting.checkMasterName(text, name);
   if (/^\S+$/.test(trim(text))) return trim(text);
   throw invalid(name, "a master name without whitespace, such as 'mymaster'", show(text));
 }

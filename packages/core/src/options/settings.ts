@@ -7,6 +7,8 @@ import { parseAddressString, type AddressMap } from './addresses.ts';
 import { checkServername } from './server.ts';
 import { splitAddresses } from './url.ts';
 
+export { checkMasterName } from './master-name.ts';
+
 /** Connection settings for sentinels or nodes. `ca`, `cert` and `key` are paths of PEM files. */
 export interface ServerSettings {
   readonly username?: string;

@@ -8,6 +8,7 @@ import {
 } from '../address.ts';
 import { normalizeCredentials, type Credentials, type StaticCredentials } from '../auth/credentials.ts';
 import { invalid, show } from '../validate.ts';
+import { checkMasterName } from './master-name.ts';
 import { splitUrls, urlParts } from './url-parts.ts';
 import { onlyValue, parseQuery, percentDecode, type UrlQuery } from './url-query.ts';
 
@@ -127,8 +128,9 @@ type Target = Pick<DeploymentUrl, 'name' | 'database'>;
 /** Accepts `/name`, `/name/2` and `/name?db=2`, and Lettuce's `/2#name` and `/2?sentinelMasterId=name`. */
 function parseSentinelTarget({ scheme, segments, query, fragment }: Parts, option: string): Target {
   const names = [...(query.sentinelMasterId ?? []), ...(fragment ? [percentDecode(fragment, option)] : [])];
-  const named = onlyOne(names, 'master name', option);
   const [first, ...rest] = segments;
+  for (const name of [...names, first && percentDecode(first, option)]) checkMasterName(name, option);
+  const named = onlyOne(names, 'master name', option);
   const expected = 'a URL that ends with /name, /name/2 or /name?db=2';
   // In Celery's `sentinel://s1/2`, the path is the database.
   const lacksName = named !== undefined || (/^sentinel$/i.test(scheme) && /^\d+$/.test(segments.join('/')));
@@ -152,7 +154,7 @@ function parseDatabase(
   expected: string,
 ): number | undefined {
   const numbers = [...segments, ...database, ...db];
-  if (segments.length > 1 || !/^\d*$/.test(numbers[0] ?? ''))
+  if (segments.length > 1 || !numbers.every((one) => /^\d+$/.test(one)))
     throw invalid(option, expected, 'a different path or query');
   const number = onlyOne(numbers, 'database', option);
   return number === undefined ? undefined : Number(number);

@@ -62,7 +62,7 @@ export function registerDrill(program: Command, context: Context): void {
         .makeOptionMandatory(),
     )
     .addOption(new Option('--client <client>', 'the client that writes').choices(clientNames).default('core'))
-    .option('--client-options <json>', 'extra options for that client', parseJsonObject, {})
+    .option('--client-options <json>', 'extra options for that client', parseClientOptions, {})
     .option('--rate <writes>', 'writes per second', integerBetween(1, 5000), 200)
     .option(
       '--prefix <prefix>',
@@ -151,7 +151,8 @@ async function cleanUp(keys: DrillKeys, target: DrillTarget, output: Output): Pr
   );
 }
 
-function parseJsonObject(text: string): Readonly<Record<string, unknown>> {
+/** Commander would print the value, which may contain a password, with an `InvalidArgumentError`. */
+function parseClientOptions(text: string): Readonly<Record<string, unknown>> {
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -160,7 +161,9 @@ function parseJsonObject(text: string): Readonly<Record<string, unknown>> {
   }
   if (typeof value === 'object' && value !== null && !Array.isArray(value))
     return value as Record<string, unknown>;
-  throw new InvalidArgumentError('Expected a JSON object.');
+  throw new UsageError(
+    '--client-options: expected a JSON object (the value is not shown, as it may contain a password)',
+  );
 }
 
 function integerBetween(lowest: number, highest: number): (text: string) => number {

@@ -19,6 +19,7 @@ test.each([
   [[], { REDIS_SENTINELS: closedAddress, REDIS_DB: '0' }, accepted],
   [[], { REDIS_SENTINELS: closedAddress, REDIS_URL: 'redis://localhost/2' }, accepted],
   [[], { SWITCHMASTER_SENTINEL: closedAddress, REDIS_HOST: '127.0.0.1', REDIS_DB: '2' }, accepted],
+  [[], { SWITCHMASTER_SENTINEL: closedAddress, REDIS_DB: '2' }, accepted],
   [['--sentinel', closedAddress], { REDIS_DB: '2' }, accepted],
 ])('a database is refused among the variables that name the servers: %j, %j', async (flags, env, message) => {
   const { code, stderr } = await runProgram([...argv, ...flags], { env });

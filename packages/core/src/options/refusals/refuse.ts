@@ -56,4 +56,7 @@ export function isGroup(value: unknown): value is object {
 }
 
 const quoted = (name: string): string => `\`${name}\``;
-const refusal = (names: string[], fix: string): string => `${names.join(', ')} cannot be applied. ${fix}`;
+
+export function refusal(names: readonly string[], fix: string): string {
+  return `${names.join(', ')} cannot be applied. ${fix}`;
+}

@@ -4,6 +4,7 @@ import { formatAddress } from '../../address.ts';
 import type { Location } from '../addresses.ts';
 import { valueOf, variableIn, type DeploymentEnvironment, type Environment } from '../variables.ts';
 import { isOff, variablesIn } from './foreign-variables.ts';
+import { unknownVariablesIn } from './unknown-variables.ts';
 
 /** The variables, and what was read from them. */
 export interface ReadVariables {
@@ -56,6 +57,7 @@ export function variableWarnings({ env, settings, location, source }: ReadVariab
     { names: any(/^REDIS_MODE$/, (text) => modeIn(text) !== kind), advice: byAddress },
     { names: any(sentinelLocation, () => !usesSentinel && !isSentinelOff), advice: toUseSentinel },
     { names: isSentinelOff ? [] : any(numberedSentinel, isUnlisted), advice: toList },
+    { names: unknownVariablesIn(env), advice: 'There is no such variable' },
   ];
   return rows.flatMap(({ names, advice }) =>
     names.length === 0 ? [] : `${names.join(', ')} ${names.length > 1 ? 'are' : 'is'} ignored. ${advice}.`,
