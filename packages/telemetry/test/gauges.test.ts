@@ -70,6 +70,30 @@ test.each(Object.entries(exporters))('%s does not time the first master as a fai
   expect(counted).toEqual([[expect.stringMatching(/^switchmaster_switches_total.*"discovery"/), 1]]);
 });
 
+test('OpenTelemetry reports no current state for a closed resolver, but keeps its last loss', async () => {
+  const [{ resolver, emit, update }, exporter] = [createFakeResolver(), exporters.OpenTelemetry()];
+  const [from, to] = [
+    { host: 'a', port: 1 },
+    { host: 'b', port: 1 },
+  ];
+  const stats = { state: 'open', hits: 0, misses: 0, failures: 0, journal: 1 };
+  const namesWith = async (isWanted: (value: number) => boolean): Promise<string[]> =>
+    [...(await exporter.scrape())].flatMap(([series, value]) =>
+      isWanted(value) ? series.replaceAll(/^switchmaster_|\{.*/g, '') : [],
+    );
+  exporter.report(resolver, { shop: { stats } });
+  update({ master: to, verified: true, phase: 'holding', minority: true, replicas: [{ healthy: true }] });
+  emit('loss', { from, to, bytes: 40 });
+  expect(await namesWith((value) => value > 0)).toContain('master');
+
+  update({ phase: 'closed' });
+  expect(await namesWith((value) => value > 0)).toEqual(['lost_bytes']);
+  // A 0 would fire the alerts about a missing master or replica.
+  expect(new Set(await namesWith((value) => value < 0))).toEqual(
+    new Set(['master', 'sentinels', 'replicas']),
+  );
+});
+
 test('OpenTelemetry gets -1 for an unknown loss, because not every exporter can send NaN', async () => {
   const [{ resolver, emit }, exporter] = [createFakeResolver(), exporters.OpenTelemetry()];
   exporter.report(resolver);

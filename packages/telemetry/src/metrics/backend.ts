@@ -12,6 +12,8 @@ export interface Definition {
   readonly help: string;
   /** How an `AggregatorRegistry` combines the values of cluster workers. Default: `sum`. */
   readonly aggregator?: 'max' | 'sum';
+  /** The value for a closed resolver, if the library cannot end a series. Default: its last value. */
+  readonly valueAfterClose?: number;
 }
 
 /** A metric that is read at each collection. */

@@ -31,12 +31,14 @@ export const cacheMetrics: readonly CacheMetric[] = [
     type: 'gauge',
     name: 'switchmaster_cache_pending_invalidations',
     help: 'Keys and patterns that the cache store still has to delete.',
+    valueAfterClose: 0,
     values: ({ journal }) => [[{}, journal]],
   },
   {
     type: 'gauge',
     name: 'switchmaster_cache_breaker',
     help: "1 for the current state of the cache store's circuit breaker, 0 for the other states. `closed` is healthy.",
+    valueAfterClose: 0,
     values: (stats) => breakerStates.map((state) => [{ state }, Number(stats.state === state)]),
   },
 ];

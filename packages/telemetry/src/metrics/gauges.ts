@@ -21,6 +21,7 @@ export const gauges: readonly Gauge[] = [
     help: '1 if the resolver has a master whose role is verified, otherwise 0.',
     hasAddress: true,
     aggregator: 'max',
+    valueAfterClose: NaN,
     values: ({ master, verified }) => [[{}, Number(master !== undefined && verified)]],
   },
   {
@@ -28,6 +29,7 @@ export const gauges: readonly Gauge[] = [
     help: '1 for the current phase of the resolver, 0 for the other phases.',
     hasAddress: true,
     aggregator: 'max',
+    valueAfterClose: 0,
     values: (topology) => phases.map((phase) => [{ phase }, Number(topology.phase === phase)]),
   },
   {
@@ -35,6 +37,7 @@ export const gauges: readonly Gauge[] = [
     help: 'Number of sentinels by connection state.',
     hasAddress: true,
     aggregator: 'max',
+    valueAfterClose: NaN,
     values: ({ sentinels }) =>
       sentinelStates.map((state) => [
         { state },
@@ -46,6 +49,7 @@ export const gauges: readonly Gauge[] = [
     help: 'Number of healthy replicas.',
     hasAddress: true,
     aggregator: 'max',
+    valueAfterClose: NaN,
     values: ({ replicas }) => [[{}, replicas.filter(({ healthy }) => healthy).length]],
   },
   {
@@ -53,6 +57,7 @@ export const gauges: readonly Gauge[] = [
     help: 'Sentinel config epoch of the current master.',
     hasAddress: true,
     aggregator: 'max',
+    valueAfterClose: NaN,
     values: ({ configEpoch }) => [[{}, configEpoch]],
   },
   {
@@ -60,6 +65,7 @@ export const gauges: readonly Gauge[] = [
     help: '1 if half or more of the sentinels are unreachable, otherwise 0.',
     hasAddress: true,
     aggregator: 'max',
+    valueAfterClose: 0,
     values: ({ minority }) => [[{}, Number(minority)]],
   },
   {
