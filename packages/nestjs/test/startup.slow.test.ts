@@ -110,7 +110,7 @@ describe('with client: false, the startupTimeoutMs of a forFeature() client', ()
     skipTimeout();
     sentinel.monitor('late', { master });
     sentinel.publish('+monitor', `master late ${master.host} ${master.port} quorum 1`);
-    await expect(starting).rejects.toThrow(/did not connect .* within 600000 ms/);
+    await expect(starting).rejects.toThrow(/did not connect .* `startupTimeoutMs` \(600000\)/);
   });
 
   test('excludes the wait for the options', async () => {
@@ -279,7 +279,7 @@ describe('configuration errors fail the startup, with the cause first', () => {
     [
       'name',
       { name: 'mymastr', startupTimeoutMs: 300 },
-      /^No master named 'mymastr' .* Check that `name`.*conf\. \(Switch/,
+      /^No master named 'mymastr' .* Check that `name`.*conf\. `startupTimeoutMs` \(300\) expired\. \(Switch/,
     ],
     ['the sentinel password', { sentinel: wrong }, /^sentinel .* WRONGPASS.* check .*`sentinel.password`/i],
     ['the node password', { node: wrong }, /^node .* WRONGPASS.* check .*`node.password`/i],

@@ -18,16 +18,29 @@ export async function untilReady(
   // yet.
   const signal = AbortSignal.timeout(remainingMs());
   const master = await resolver.master({ signal, waitForName: true }).catch((error: unknown) => {
-    // The timeout is not the cause, so leave it out of the message.
-    throw (signal.aborted && resolver.diagnose()) || error;
+    const reason = signal.aborted ? resolver.diagnose() : undefined;
+    throw reason ? expiredError(reason, timeoutMs) : error;
   });
   if (!client) return;
   const timeoutError = (): Error => {
     const last = client.lastError === undefined ? '' : `: ${messageOf(client.lastError)}`;
-    const message = `The client did not connect to the master ${formatAddress(master)} within ${timeoutMs} ms${last}`;
+    const message = `The client did not connect to the master ${formatAddress(master)} within \`startupTimeoutMs\` (${timeoutMs})${last}`;
     return new SwitchmasterError('TIMED_OUT', message);
   };
   await withTimeout(client.connected, remainingMs(), timeoutError);
+}
+
+function expiredError(
+  { code, message, cause, permanent }: SwitchmasterError,
+  timeoutMs: number,
+): SwitchmasterError {
+  const expired = `\`startupTimeoutMs\` (${timeoutMs}) expired`;
+  // Without a failed connection, the sentinels may be healthy: a busy event loop has not read their replies.
+  const isPending = code === 'SENTINELS_UNREACHABLE' && cause === undefined;
+  const text = isPending
+    ? `${expired} while still connecting to the sentinels. Raise it if the application is busy at startup.`
+    : `${message} ${expired}.`;
+  return new SwitchmasterError(code, text, { cause, permanent });
 }
 
 export function messageOf(error: unknown): string {
