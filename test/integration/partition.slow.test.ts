@@ -17,7 +17,7 @@ test.runIf(isFullRun && hasLoopbacks)(
     retryOnStall(async () => {
       const clients = names.map(clientSpec);
       const { results, writers } = await runScenario({
-        scenario: scenarioNamed('S7b'),
+        scenario: scenarioNamed('minority'),
         clients,
         mode: 'moderate',
       });

@@ -30,11 +30,11 @@ function scenario(id: string, runs: readonly Record<string, number | null>[]): S
 }
 
 const faults = [
-  scenario('S1', [{ outage: 3000 }, { outage: 2000 }, { outage: 4000 }]),
-  scenario('S2', [{ outage: null }, { outage: null }, { outage: 7 }]),
-  scenario('S3', [{ outage: 50, lost: 1000, rejected: 0 }]),
-  scenario('S21', [{ outage: 2000, rejected: 25 }]),
-  scenario('S15', [{ lost: 0 }]),
+  scenario('crash', [{ outage: 3000 }, { outage: 2000 }, { outage: 4000 }]),
+  scenario('hang', [{ outage: null }, { outage: null }, { outage: 7 }]),
+  scenario('failover', [{ outage: 50, lost: 1000, rejected: 0 }]),
+  scenario('hang-counters', [{ outage: 2000, rejected: 25 }]),
+  scenario('failover-bulk', [{ lost: 0 }]),
 ];
 const results: Results = { startedAt: '2026-12-01T00:00', command: '', machine: '', sections: { faults } };
 
@@ -133,5 +133,5 @@ test('every client in the throughput table has a plain client as its baseline', 
 test('clients share servers unless the timing or the load forbids it', () => {
   const clients = Object.keys(failoverRows).slice(0, 4).map(clientSpec);
   const sizes = (id: string): number[] => groupsOf(scenarioNamed(id), clients).map(({ length }) => length);
-  expect(['S1', 'S3', 'S15'].map(sizes)).toEqual([[4], [1, 1, 2], [1, 1, 1, 1]]);
+  expect(['crash', 'failover', 'failover-bulk'].map(sizes)).toEqual([[4], [1, 1, 2], [1, 1, 1, 1]]);
 });

@@ -53,9 +53,10 @@ interface Options {
   readonly list: boolean;
 }
 
-/** `--scenario S13` selects `S13a` to `S13e`. `--client ours` selects all clients of that kind. */
+/** `--scenario guarded-crash` selects each `guarded-crash:MS`. `--client ours` selects all clients of that kind. */
 const ids = scenarios.map(({ id }) => id);
-const families = [...new Set(ids.map((id) => id.replace(/[a-z]$/, '')))].filter((id) => !ids.includes(id));
+const familyOf = (id: string): string => id.replace(/:.*/, '');
+const scenarioNames = [...new Set([...ids, ...ids.map(familyOf)])];
 const kinds = ['ours', 'peer', 'plain'];
 /** `coordinated` needs Valkey 9, so it runs only when it is named. */
 const defaultSections: readonly SectionName[] = sectionNames.filter((name) => name !== 'coordinated');
@@ -66,7 +67,7 @@ const command = new Command('bench')
   .usage('[options]')
   .description('Compares clients during failovers and in normal operation.')
   .addOption(listOption('--section <names>', 'sections to run', sectionNames))
-  .addOption(listOption('--scenario <ids>', 'fault scenarios', [...ids, ...families]))
+  .addOption(listOption('--scenario <names>', 'fault scenarios', scenarioNames))
   .addOption(
     listOption('--client <names>', 'clients to measure', [...clientSpecs.map(({ name }) => name), ...kinds]),
   )
@@ -93,9 +94,7 @@ function planOf({ section, scenario, mode: modes, report }: Options): Plan {
   const chosen = section ?? (scenario ? ['faults'] : defaultSections);
   const published = reportPlan(chosen);
   if (report && !scenario) return published;
-  const requested = scenario?.flatMap((id) =>
-    ids.includes(id) ? [id] : ids.filter((other) => other.startsWith(id)),
-  );
+  const requested = scenario?.flatMap((name) => ids.filter((id) => id === name || familyOf(id) === name));
   const selected = requested?.map(scenarioNamed) ?? scenarios.filter(({ isOptIn }) => !isOptIn);
   const faults = (chosen.includes('faults') ? selected : []).flatMap((fault) =>
     (fault.mode === undefined ? modes : [fault.mode]).map((mode) => ({

@@ -109,12 +109,12 @@ export const cacheRows: Readonly<Record<string, string>> = {
 };
 
 const publishedFaults: readonly FaultStep[] = [
-  ...Object.entries({ S3: 3, S1: 3, S2: 3, S21: 3, S15: 1 }).map(([id, runs]) =>
-    step('faults', id, failoverRows, runs),
+  ...Object.entries({ failover: 3, crash: 3, hang: 3, 'hang-counters': 3, 'failover-bulk': 1 }).map(
+    ([id, runs]) => step('faults', id, failoverRows, runs),
   ),
-  step('coordinated', 'S19', headlineRows, 5),
-  step('features', 'S13c', guardRows, 3),
-  step('features', 'S7b', partitionRows, 1),
+  step('coordinated', 'coordinated', headlineRows, 5),
+  step('features', 'guarded-crash:30000', guardRows, 3),
+  step('features', 'minority', partitionRows, 1),
 ];
 
 /** Only what the published tables show, for the given sections. */
@@ -125,7 +125,7 @@ export function reportPlan(sections: readonly SectionName[]): Plan {
     throughput: sections.includes('throughput') ? publishedLoads : [],
     loads: [],
     conditions: sections.includes('conditions') ? conditions : [],
-    cacheFaults: hasFeatures ? ['S3', 'S1', 'S2'].map(scenarioNamed) : [],
+    cacheFaults: hasFeatures ? ['failover', 'crash', 'hang'].map(scenarioNamed) : [],
     durable: hasFeatures,
     production: sections.includes('production'),
     pubSub: sections.includes('pubsub'),

@@ -56,24 +56,26 @@ export function tablesOf(results: Results, page: string = ''): Record<string, st
   const loadIds = publishedLoads.map(({ id }) => id);
   return {
     production: from(productionIds, (...faults) => markdown(...productionTable(faults))),
-    headline: from(['S3', 'S1', 'S2'], (...faults) =>
+    headline: from(['failover', 'crash', 'hang'], (...faults) =>
       table(
         headlineRows,
         byFault(faults, (fault) => impact(fault, formatSeconds)),
       ),
     ),
-    coordinated: from(['S19'], (failover) =>
+    coordinated: from(['coordinated'], (failover) =>
       table(headlineRows, { 'coordinated failover': impact(failover) }),
     ),
     service: from(['service'], serviceTable),
     machines: machineLines(results, page),
     pubsub: from(['pubsub'], pubSubTable),
-    failovers: from(['S15', 'S21', 'S3', 'S1', 'S2'], (bulk, counters, ...faults) =>
-      table(failoverRows, {
-        ...byFault(faults, impact),
-        'hang, rejected `INCR`s': rejections(counters),
-        'planned, 5,000 in flight': losses(bulk),
-      }),
+    failovers: from(
+      ['failover-bulk', 'hang-counters', 'failover', 'crash', 'hang'],
+      (bulk, counters, ...faults) =>
+        table(failoverRows, {
+          ...byFault(faults, impact),
+          'hang, rejected `INCR`s': rejections(counters),
+          'planned, 5,000 in flight': losses(bulk),
+        }),
     ),
     lag: from(
       lagsMs.map((lagMs) => `lag-${lagMs}`),
@@ -84,10 +86,10 @@ export function tablesOf(results: Results, page: string = ''): Record<string, st
       conditions.map(({ id }) => id),
       conditionTable,
     ),
-    guard: from(['S13c'], (crash) => table(guardRows, { crash: impact(crash) })),
+    guard: from(['guarded-crash:30000'], (crash) => table(guardRows, { crash: impact(crash) })),
     durable: from(['durable'], (crashes) => table(durableRows, counts(crashes))),
-    partition: from(['S7b'], (partition) => table(partitionRows, counts(partition))),
-    cache: from(['cache-S3', 'cache-S1', 'cache-S2'], (...faults) =>
+    partition: from(['minority'], (partition) => table(partitionRows, counts(partition))),
+    cache: from(['cache-failover', 'cache-crash', 'cache-hang'], (...faults) =>
       table(cacheRows, byFault(faults, cacheImpact)),
     ),
   };

@@ -36,7 +36,7 @@ export interface Results {
 
 /** The results of all clients for one fault scenario or load. */
 export interface ScenarioResult {
-  /** For example `S1` or `set-50`. */
+  /** For example `crash` or `set-50`. */
   readonly scenario: string;
   /** The load profile, for example `serial`. */
   readonly variant?: string | undefined;

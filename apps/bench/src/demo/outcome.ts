@@ -8,9 +8,9 @@ import { labelOf } from './view.ts';
 
 /** The scenarios by their `--fault` name. */
 export const faults: Readonly<Record<FaultName, Scenario>> = {
-  failover: scenarioNamed('S3'),
-  kill: scenarioNamed('S1'),
-  freeze: scenarioNamed('S2'),
+  failover: scenarioNamed('failover'),
+  kill: scenarioNamed('crash'),
+  freeze: scenarioNamed('hang'),
 };
 
 export type FaultName = 'failover' | 'kill' | 'freeze';

@@ -28,7 +28,7 @@ export interface Scenario {
 }
 
 const killed: Scenario = {
-  id: 'S1',
+  id: 'crash',
   title: 'killed master',
   action: 'kill -9',
   fault: (cluster, master) => cluster.kill(master),
@@ -37,7 +37,7 @@ const killed: Scenario = {
 };
 
 const frozen: Scenario = {
-  id: 'S2',
+  id: 'hang',
   title: 'frozen master',
   action: 'SIGSTOP',
   fault: (cluster, master) => cluster.freeze(master),
@@ -46,7 +46,7 @@ const frozen: Scenario = {
 };
 
 const planned: Scenario = {
-  id: 'S3',
+  id: 'failover',
   title: 'planned failover',
   action: 'SENTINEL FAILOVER',
   fault: (cluster) => cluster.failover(),
@@ -61,7 +61,7 @@ const partitioned: ClusterOptions = { proxied: true, failoverTimeoutMs: 2000 };
 
 const minority: Scenario = {
   ...killed,
-  id: 'S7b',
+  id: 'minority',
   title: "partition, clients on the old master's side",
   isOptIn: true,
   action: 'master, one sentinel and clients are isolated until 2 s after the failover',
@@ -78,62 +78,36 @@ const minority: Scenario = {
   maxMs: 14_000,
 };
 
-/** A crash at several values of `down-after-milliseconds`, with the guard (S13) and without it (S14). */
-const slowSentinels = [1000, 5000, 30_000, 200, 500].flatMap((downAfterMs, i): Scenario[] => {
-  const variant = 'abcde'.charAt(i);
+/** A crash at several values of `down-after-milliseconds`, with the guard and without it. */
+const slowSentinels = [200, 500, 1000, 5000, 30_000].flatMap((downAfterMs): Scenario[] => {
   const action = `kill -9, down-after-milliseconds ${downAfterMs}`;
   const common = { ...killed, action, cluster: { downAfterMs }, isOptIn: true };
   return [
     {
       ...common,
-      id: `S13${variant}`,
+      id: `guarded-crash:${downAfterMs}`,
       title: 'killed master, with the guard',
       prepare: (cluster) => startGuard(cluster),
     },
-    { ...common, id: `S14${variant}`, minMs: downAfterMs + 4000, maxMs: downAfterMs + 8000 },
+    { ...common, id: `unguarded-crash:${downAfterMs}`, minMs: downAfterMs + 4000, maxMs: downAfterMs + 8000 },
   ];
 });
 
-/** The demo uses `S1`, `S2` and `S3`. */
 export const scenarios: readonly Scenario[] = [
   killed,
   frozen,
   planned,
-  {
-    ...killed,
-    id: 'S5',
-    title: 'the old master returns',
-    isOptIn: true,
-    action: 'kill -9, then a restart as master after the failover',
-    fault: async (cluster, master) => {
-      await cluster.kill(master);
-      await cluster.masterAfter(master);
-      await sleep(3000);
-      await cluster.restart(master);
-      await sleep(4000);
-    },
-    maxMs: 14_000,
-  },
-  {
-    ...killed,
-    id: 'S7a',
-    title: 'partition, clients on the majority side',
-    isOptIn: true,
-    action: 'the master is unreachable',
-    cluster: partitioned,
-    fault: (cluster, master) => cluster.isolate(master),
-  },
   minority,
   {
     ...minority,
-    id: 'S7c',
+    id: 'minority-min-replicas',
     title: `${minority.title}, with min-replicas-to-write 1`,
     cluster: { ...partitioned, nodeConfig: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' } },
   },
   ...slowSentinels,
   {
     ...planned,
-    id: 'S15',
+    id: 'failover-bulk',
     title: 'planned failover under bulk writes',
     action: 'SENTINEL FAILOVER, 5,000 writes in flight',
     mode: 'bulk',
@@ -143,14 +117,14 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     ...frozen,
-    id: 'S21',
+    id: 'hang-counters',
     title: 'frozen master under INCR',
     action: 'SIGSTOP, 100 INCRs per second',
     mode: 'counters',
   },
   {
     ...killed,
-    id: 'S16',
+    id: 'no-master-reads',
     title: 'replica reads without a master',
     action: 'kill -9, replica-priority 0',
     mode: 'reads',
@@ -160,13 +134,13 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     ...planned,
-    id: 'S17',
+    id: 'failover-min-replicas',
     title: 'planned failover with min-replicas-to-write 1',
     cluster: { nodeConfig: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '10' } },
   },
   {
     ...planned,
-    id: 'S18',
+    id: 'failover-distant-leader',
     title: 'planned failover with 50 ms of latency to the leader',
     cluster: { proxied: true },
     prepare: async (cluster) => {
@@ -175,7 +149,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     ...planned,
-    id: 'S19',
+    id: 'coordinated',
     title: 'coordinated failover of Valkey 9',
     action: 'SENTINEL FAILOVER COORDINATED',
     isOptIn: true,
@@ -191,7 +165,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     ...planned,
-    id: 'S20',
+    id: 'switchover',
     title: 'switchover',
     action: 'switchmaster switchover',
     isOptIn: true,
