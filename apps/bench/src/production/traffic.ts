@@ -40,7 +40,10 @@ const hungAfterMs = 5000;
 const keysPerRead = 200;
 const maxTraced = 3;
 
-/** Writes and reads at a steady rate, without waiting for replies, from the moment it is created. */
+/**
+ * Writes and reads at a steady rate, without waiting for replies, from the moment it is created. Unlike the test
+ * kit's `Writer`, it can send at an exact moment, and also looks up rejected writes, which may have run twice.
+ */
 export class Traffic {
   readonly #workload: Workload;
   readonly #prefix: string;
