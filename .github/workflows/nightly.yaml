@@ -30,6 +30,9 @@ jobs:
       - name: The model of the cache store
         if: ${{ !cancelled() }}
         run: MODEL_SEED="$SEED" MODEL_OPERATIONS=200000 npx --yes pnpm@12 test packages/cache-manager/test/model
+      - name: The explorer's planted bugs
+        if: ${{ !cancelled() }}
+        run: npx --yes pnpm@12 explore --planted-bugs
       - name: How to replay a finding
         if: failure()
         run: |
@@ -37,6 +40,7 @@ jobs:
           Check out $GITHUB_SHA. To replay:
           - a finding of the model or the explorer, run the command that the log prints with it. For the step explorer-valkey, add --server valkey-9.
           - a finding of the store's model: MODEL_SEED=N npx --yes pnpm@12 test packages/cache-manager/test/model, with the seed that the log prints
+          - a planted bug that was missed: npx --yes pnpm@12 explore --planted-bugs --plant NAME
           - episode N of chaos: npx --yes pnpm@12 chaos --seed $SEED --first N --episodes 1
           - the whole run: .ci/run --all --seed=$SEED --against-release faults
           EOF
