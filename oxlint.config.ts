@@ -57,17 +57,34 @@ const importOrder: Readonly<Record<string, readonly (string | readonly string[])
 };
 
 interface Pattern {
-  readonly regex: string;
+  readonly regex?: string;
+  readonly group?: readonly string[];
+  readonly allowImportNames?: readonly string[];
   readonly message: string;
 }
 
+/** The harmless modules are the exceptions, so that a new module with a socket or a timer is restricted too. */
+const impure = [
+  'node:*',
+  'node:*/*',
+  '**/{clock,waiters,emitter}.ts',
+  '**/{wire,sentinels,nodes,guard,standalone,event-loop,resolver,connection}/**',
+  '!**/wire/resp/*',
+];
+
 const pureFolders: Readonly<Record<string, Pattern>> = {
   'packages/core/src/topology': {
-    regex: String.raw`^node:|/(clock|waiters|cross-copy|emitter|backoff|connection|dial)\.ts$`,
+    group: [...impure, '**/cross-copy.ts', '!**/wire/reached.ts'],
     message: 'topology/ is pure: it uses no clock, timer, socket or random number.',
   },
   'packages/core/src/engine': {
-    regex: String.raw`^node:(net|tls|timers|stream|perf_hooks)|/(clock|waiters|event-loop-lag|due-holds|following-connection|reply-gate|stall-gate)\.ts$`,
+    group: [
+      ...impure,
+      '!node:{crypto,util}',
+      '!**/wire/concat-unpooled.ts',
+      '!**/connection/{in-flight-window,latency-tracker,reply-check,scan-cursors}.ts',
+    ],
+    allowImportNames: ['PollMark', 'RecentWrites'],
     message: 'engine/ has no clock, timer or socket: add an event, an effect or a fact.',
   },
 };
@@ -82,6 +99,8 @@ function orderedImports(parent: string, inherited: readonly Pattern[] = []): Oxl
   if (!order) return [];
   const entries = readdirSync(join(import.meta.dirname, parent), { withFileTypes: true });
   const folders = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  const unlisted = folders.find((folder) => !order.flat().includes(folder));
+  if (unlisted) throw new Error(`Add ${parent}/${unlisted} to \`importOrder\` in oxlint.config.ts.`);
   return order.flatMap((step, at) =>
     [step].flat().flatMap((folder) => {
       const path = `${parent}/${folder}`;
@@ -206,7 +225,7 @@ export default defineConfig({
     },
     {
       // Decisions depend only on their arguments, which include the time.
-      files: ['packages/core/src/topology/**'],
+      files: Object.keys(pureFolders).map((folder) => `${folder}/**`),
       rules: {
         'eslint/no-restricted-globals': [
           'error',
