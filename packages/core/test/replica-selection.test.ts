@@ -11,8 +11,7 @@ import {
   startCluster,
   startFakeNode,
 } from '@switchmaster/testing';
-import { uniformInt } from 'pure-rand/distribution/uniformInt';
-import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
+import { Random } from '@switchmaster/test-support/random';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { NodeAddress } from '../src/index.ts';
 import {
@@ -61,9 +60,8 @@ async function queryReplicas(name: string): Promise<Map<string, string>[]> {
 
 /** Resolves when the state is reached and far enough from every threshold to stay as it is. */
 async function setUp(name: string, seed: number): Promise<void> {
-  const generator = xoroshiro128plus(seed);
-  generator.jump();
-  const pick = <T>(...values: readonly T[]): T => values[uniformInt(generator, 0, values.length - 1)] as T;
+  const random = Random.scattered(seed);
+  const pick = <T>(...values: readonly T[]): T => random.pick(values);
   const isMasterDown = pick(true, false);
   const replicas: { node: FakeNode; fault: string }[] = [];
   for (let i = pick(1, 2, 3, 4); i > 0; i--) {

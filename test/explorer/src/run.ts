@@ -1,7 +1,7 @@
 import type { Client, ClientFactory } from './clients/client.ts';
 import { pauseMs, type Group } from './programs/compile.ts';
 import type { Shutdown } from './programs/scenario.ts';
-import { Random } from './random.ts';
+import { Random } from '@switchmaster/test-support/random';
 import { clock } from './time.ts';
 import { Traffic } from './traffic.ts';
 import { Transcript } from './transcript.ts';
@@ -50,7 +50,7 @@ export class Run {
     this.transcript = new Transcript(world);
     this.#plan = plan;
     this.#client = createClient(world, this.transcript);
-    this.#random = new Random(Number(world.options.order));
+    this.#random = Random.scattered(Number(world.options.order));
   }
 
   /** Whether the program has run to its end, or to the end of the stream. */
@@ -132,7 +132,7 @@ export class Run {
 
   #choose(actions: readonly Action[]): Action | undefined {
     const { order } = this.world.options;
-    return typeof order === 'number'
+    return typeof order === 'number' && actions.length > 0
       ? this.#random.pick(actions)
       : actions.at(order === 'server first' ? 0 : -1);
   }

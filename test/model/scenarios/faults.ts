@@ -131,7 +131,7 @@ export function injectFault(world: Deployment, clients: Clients, fault: Fault): 
 
 function demote(node: RedisNode): void {
   const { world, name, now } = node;
-  const of = world.random.pick(world.nodes)?.name ?? name;
+  const of = world.random.pick(world.nodes).name;
   world.demotions.push({ name, of, at: now });
   node.replicate(of);
 }

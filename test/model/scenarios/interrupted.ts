@@ -86,7 +86,7 @@ export function* interruptedScript(simulation: Simulation, history: InterruptedH
 
 function causeFailover(world: Deployment, { cause, outageMs }: InterruptedHistory): void {
   const master = world.node('A');
-  const force = (): void => world.random.pick(world.sentinels)?.forceFailover();
+  const force = (): void => world.random.pick(world.sentinels).forceFailover();
   world.trace?.log('fault', cause);
   if (cause === 'planned') return force();
   if (cause === 'handover') return master.handOver(world.node('B'));

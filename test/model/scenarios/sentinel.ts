@@ -102,7 +102,7 @@ function clientsOf(simulation: Simulation): Clients {
     stop: () => {
       const { random } = world;
       const ms = random.oneIn(2) ? random.between(20, 300) : random.between(300, 5000);
-      const place = random.pick(['callback', 'instruction', 'idle'] as const) ?? 'idle';
+      const place = random.pick(['callback', 'instruction', 'idle'] as const);
       process.stall({ place, skip: random.between(0, 10), ms });
     },
   };

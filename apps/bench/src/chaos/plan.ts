@@ -1,6 +1,5 @@
+import { Random } from '@switchmaster/test-support/random';
 import { randomStall, type Stall } from '@switchmaster/testing';
-import { uniformInt } from 'pure-rand/distribution/uniformInt';
-import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { type LossRisk, type Fault, faults } from './faults.ts';
 
 /** A fault, and its delay after the previous one. */
@@ -26,14 +25,12 @@ const weightedFaults = faults.flatMap((fault) => Array.from({ length: fault.weig
 
 /** Generates an episode's plan. The result depends only on the seed and the episode number. */
 export function planOf(seed: number, episode: number): Plan {
-  const generator = xoroshiro128plus(seed * 100_003 + episode);
-  const randomInt = (from: number, to: number): number => uniformInt(generator, from, to);
-  const steps = Array.from({ length: randomInt(1, maxSteps) }, (): Step[] => {
-    const fault = weightedFaults[randomInt(0, weightedFaults.length - 1)];
-    const [afterMs, random] = [randomInt(0, maxDelayMs), randomInt(0, 1_000_000)];
-    const stall = random < 500_000 ? randomStall(random) : undefined;
-    return fault ? [{ fault, afterMs, random, stall }] : [];
-  }).flat();
+  const choices = new Random(seed * 100_003 + episode);
+  const steps = Array.from({ length: choices.between(1, maxSteps) }, (): Step => {
+    const fault = choices.pick(weightedFaults);
+    const [afterMs, random] = [choices.between(0, maxDelayMs), choices.between(0, 1_000_000)];
+    return { fault, afterMs, random, stall: random < 500_000 ? randomStall(random) : undefined };
+  });
   return { steps, mayLose: mayLose(steps.map(({ fault }) => fault.risk)) };
 }
 

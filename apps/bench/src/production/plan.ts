@@ -1,5 +1,5 @@
 import { randomStall, type Stall } from '@switchmaster/testing';
-import { seededRandom } from '../chaos/random.ts';
+import { Random } from '@switchmaster/test-support/random';
 
 export const faultKinds = [
   'switchover',
@@ -48,12 +48,12 @@ export interface Round {
 /** The number is also the seed. With a `maxStallMs` of 0, no process is stalled. */
 export function planRound(kind: FaultKind, number: number, maxStallMs: number = 0): Round {
   const hasStalls = maxStallMs > 0;
-  const random = seededRandom(number);
+  const random = Random.scattered(number);
   const stallsOf = (seed: number): Stall[] => {
     if (!hasStalls) return [];
     const stall = randomStall(seed);
     // A process that has stalled recently takes precautions, which need testing too.
-    const earlier: Stall = { kind: stall.kind, startMs: -random.int(400, 900), durationMs: 150 };
+    const earlier: Stall = { kind: stall.kind, startMs: -random.between(400, 900), durationMs: 150 };
     return [
       ...random.pick([[], [earlier]]),
       { ...stall, durationMs: Math.min(stall.durationMs, maxStallMs) },
@@ -64,12 +64,12 @@ export function planRound(kind: FaultKind, number: number, maxStallMs: number = 
     number,
     leaderDistance: number % 3,
     hasStartingProcesses: !hasStalls || number % 5 === 1,
-    startMs: random.int(0, 1500),
+    startMs: random.between(0, 1500),
     stalls: stallsOf(number),
     proxyStalls: stallsOf(-number - 1),
     // Plain ioredis does not recover from a hang, so the round would only wait for its timeout.
     hasPlainClients: number % 2 === 1 && kind !== 'hang',
     hasMinReplicas: number % 2 === 0 || !isInterrupted(kind),
-    restartLeadMs: random.int(300, 1000),
+    restartLeadMs: random.between(300, 1000),
   };
 }

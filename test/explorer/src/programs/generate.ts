@@ -1,4 +1,4 @@
-import { Random } from '../random.ts';
+import { Random } from '@switchmaster/test-support/random';
 import { faults, phaseCount } from '../world/faults.ts';
 import { hasErrors, randomProgram } from './random-program.ts';
 import {
@@ -34,11 +34,11 @@ const policies: Readonly<Record<ClientName, readonly Options['inFlight'][]>> = {
 
 /** The same seed and selection always give the same scenario. */
 export function generate(seed: number, selection: Selection): Scenario {
-  const shared = new Random(Math.floor(seed / seedsPerProgram));
+  const shared = Random.scattered(Math.floor(seed / seedsPerProgram));
   const client = shared.pick(selection.clients);
   const flags = flagsFrom({ resp3: 0.4, readReplicas: 0.25 }, shared);
   const program = randomProgram(client, flags, shared, selection.without);
-  const random = new Random(~seed);
+  const random = Random.scattered(~seed);
   const options = { ...optionsFor(client, random, seed), ...flags };
   const names = Object.keys(faults).filter(
     (name) => selection.only?.test(name) ?? isRelevant(name, program, options),

@@ -1,4 +1,4 @@
-import type { Random } from '../random.ts';
+import type { Random } from '@switchmaster/test-support/random';
 import { largePipeline } from './compile.ts';
 import type { ClientName, Flags } from './scenario.ts';
 

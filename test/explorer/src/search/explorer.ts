@@ -4,7 +4,7 @@ import { Outcome, type Verdict } from '../judge/outcome.ts';
 import { Reference } from '../judge/reference.ts';
 import { compile, largePipeline } from '../programs/compile.ts';
 import type { ClientName, Scenario, Schedule } from '../programs/scenario.ts';
-import { Random } from '../random.ts';
+import { Random } from '@switchmaster/test-support/random';
 import { Run, type NamedPhase, type Plan } from '../run.ts';
 import type { Servers } from '../servers/servers.ts';
 import { poll } from '../time.ts';
@@ -49,7 +49,7 @@ export class Explorer {
   async *explore(scenario: Scenario, rounds: number): AsyncIterable<Result> {
     const { create } = await clients[scenario.client]();
     const [groups, phases] = [compile(scenario), phasesOf(scenario)];
-    const random = new Random(scenario.program.length);
+    const random = Random.scattered(scenario.program.length);
     const swept = scenario.options.shutdown?.phase ?? 0;
     const { stride, maxStep } = sweepOf(scenario);
     const seen = new Set<string>();
@@ -101,7 +101,7 @@ function sweepOf({ program }: Scenario): { stride: number; maxStep: number } {
 
 /** Most gaps are short, because the narrow windows are right after another phase. */
 function randomGap(random: Random): number {
-  return Math.floor(random.next() ** 2 * 20);
+  return Math.floor(random.fraction() ** 2 * 20);
 }
 
 /** A shutdown lets the fault that has begun run to its end. A closed resolver could not follow a later one. */
