@@ -22,6 +22,17 @@ const isolated = [
   // Nest closes nothing if a provider fails. The resolvers that remain would connect to later servers on the same ports.
   'packages/nestjs/test/module.test.ts',
 ];
+/** These tests of the cache run again in an application that has Keyv 5. */
+const withKeyv5 = [
+  'packages/cache-manager/src/keyv/*.test.ts',
+  'packages/cache-manager/test/{cache-manager,contract,errors,expired-copies,layout,migration,tags,warnings}.test.ts',
+  'packages/cache-manager/test/model/*.test.ts',
+];
+const aliasesOfKeyv5 = [
+  { find: /^keyv$/, replacement: 'keyv5' },
+  { find: /^cache-manager$/, replacement: 'cache-manager7' },
+  { find: /^@cacheable\/utils$/, replacement: 'cacheable-utils2' },
+];
 const units = ['{packages,apps,test}/*/src/**/*.test.ts', 'test/repository/*.test.ts'];
 /** These tests only watch for new members of Node.js or of a peer, so only the daily workflow runs them. */
 const latest = ['packages/*/{src,test}/**/*.latest.test.ts'];
@@ -61,6 +72,7 @@ function projectsOf(mode: string): TestProjectInlineConfiguration[] {
     project('core', core, skipped),
     project('servers', onServers, [...core, ...isolated, ...skipped]),
     { extends: true, test: { name: 'isolated', include: isolated, exclude: skipped, isolate: true } },
+    { ...project('keyv-5', withKeyv5, skipped), resolve: { alias: aliasesOfKeyv5 } },
     // These tests wait for no election, so one that hangs can fail sooner.
     project('units', units, [...onServers, ...skipped], { testTimeout: 15_000 }),
     // `pnpm typecheck` checks these files too.

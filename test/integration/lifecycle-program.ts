@@ -59,10 +59,10 @@ const factories: Record<Library, () => Client | Promise<Client>> = {
   },
   store() {
     const keyv = isPlain
-      ? new Keyv({ store: new KeyvRedis(plainSentinel() as never), namespace: 'cache', useKeyPrefix: false })
+      ? new Keyv({ store: new KeyvRedis(plainSentinel()), namespace: 'cache' })
       : createStore({ resolver: deployment });
     // The stored value is that of a counter after one write.
-    Object.assign(keyv, { serialize: () => '1' }).on('error', ignore);
+    Object.assign(keyv, { serialization: { stringify: () => '1', parse: JSON.parse } }).on('error', ignore);
     return {
       write: async (key) => (await keyv.set(key, 1)) || Promise.reject(new Error('not stored')),
       close: () => keyv.disconnect(),

@@ -4,6 +4,7 @@ import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import { CACHE_MANAGER, CACHE_MODULE_OPTIONS, CacheModule } from '@nestjs/cache-manager';
 import { Test } from '@nestjs/testing';
 import { createCache, type Cache } from 'cache-manager';
+import { createCache as createCache7 } from 'cache-manager7';
 import { createCache as createCache6 } from 'cache-manager6';
 import { caching } from 'cache-manager5';
 import { Redis } from 'ioredis';
@@ -11,6 +12,7 @@ import { Keyv } from 'keyv';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createLegacyStore, createStore, SwitchmasterStore } from '../src/index.ts';
 import { clientKinds, longTimeouts, type TestClient } from './clients.ts';
+import { isKeyv6 } from './keyvs.ts';
 import 'reflect-metadata';
 
 assertNoLeaksOf('cache-manager');
@@ -35,7 +37,7 @@ beforeEach(async () => {
   await redis.flushall();
 });
 
-/** The methods that both versions have. */
+/** The methods that all versions have. */
 type AnyCache = Pick<
   Cache,
   'get' | 'mget' | 'set' | 'mset' | 'del' | 'mdel' | 'clear' | 'ttl' | 'wrap' | 'disconnect'
@@ -50,8 +52,10 @@ async function viaNest(store: Keyv): Promise<AnyCache> {
 }
 
 const factories: Record<string, (store: Keyv) => AnyCache | Promise<AnyCache>> = {
-  'cache-manager 7': (store) => createCache({ stores: [store], ttl: 60_000 }),
-  'cache-manager 6': (store) => createCache6({ stores: [store], ttl: 60_000 }) as AnyCache,
+  "the application's cache-manager": (store) => createCache({ stores: [store], ttl: 60_000 }),
+  // These accept a Keyv 6, although their types do not.
+  'cache-manager 7': (store) => createCache7({ stores: [store as never], ttl: 60_000 }) as AnyCache,
+  'cache-manager 6': (store) => createCache6({ stores: [store as never], ttl: 60_000 }) as AnyCache,
   "Nest's CacheModule": viaNest,
 };
 
@@ -231,7 +235,7 @@ describe('plain Keyv', () => {
       await keyv.set('a', 1);
       await keyv.set('b', 2);
       const entries = new Map<unknown, unknown>();
-      for await (const [key, value] of keyv.iterator?.(undefined) ?? []) entries.set(key, value);
+      for await (const [key, value] of keyv.iterator()) entries.set(key, value);
       expect(entries).toEqual(
         new Map([
           ['a', 1],
@@ -254,7 +258,11 @@ it('stores the expiry time of a TTL that is a numeric string, which `refreshThre
   const keyv = createStore({ resolver, ...longTimeouts });
   onTestFinished(() => keyv.disconnect());
   await Promise.all([keyv.set('a', 1, ttl), keyv.setMany([{ key: 'b', value: 2, ttl }])]);
-  for (const key of ['a', 'b']) expect((await keyv.getRaw(key))?.expires).toBeGreaterThan(Date.now());
+  for (const key of ['a', 'b'])
+    expect(await keyv.getRaw(key)).toHaveProperty(
+      'expires',
+      expect.toSatisfy((at: number) => at > Date.now()),
+    );
 });
 
 it('stores entries whose properties are inherited, as those of an ORM model are', async () => {
@@ -270,7 +278,7 @@ describe('with `memory`, a TTL that is a numeric string', () => {
 
   async function readAfterExpiry(writer: Keyv, reader: Keyv): Promise<unknown[]> {
     onTestFinished(async () => void (await Promise.all([writer.disconnect(), reader.disconnect()])));
-    for (const { store } of [writer, reader]) await (store as SwitchmasterStore).ready();
+    for (const { store } of [writer, reader]) await (store as unknown as SwitchmasterStore).ready();
     await Promise.all([writer.set('a', 1, ttl), writer.setMany([{ key: 'b', value: 2, ttl }])]);
     await reader.getMany(['a', 'b']);
     await eventually(async () => expect(await redis.keys('*')).toEqual([]));
@@ -284,7 +292,8 @@ describe('with `memory`, a TTL that is a numeric string', () => {
     ]);
   });
 
-  it("ends the entry behind the application's own Keyv", async () => {
+  // Keyv 6 drops such a TTL before the store sees it.
+  it.skipIf(isKeyv6)("ends the entry behind the application's own Keyv 5", async () => {
     const keyv = new Keyv({ store: new SwitchmasterStore(options()) });
     expect(await readAfterExpiry(keyv, keyv)).toEqual([undefined, undefined]);
   });

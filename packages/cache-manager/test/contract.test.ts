@@ -2,18 +2,20 @@ import { createResolver, type Resolver, type SwitchmasterError } from '@switchma
 import { assertNoLeaksOf } from '@switchmaster/test-support/leaks';
 import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { eventually, startCluster, startProxy, type Cluster } from '@switchmaster/testing';
-import KeyvRedis from '@keyv/redis';
+import { createKeyv as createKeyv6 } from '@keyv/redis';
 import { Redis } from 'ioredis';
 import { Redis as Redis5 } from 'ioredis5';
 import { Redis as Valkey } from 'iovalkey';
 import { Keyv } from 'keyv';
-import { createKeyv as createKeyv6 } from 'keyv-redis6';
+import KeyvRedis5 from 'keyv-redis5';
+import { Keyv as Keyv5 } from 'keyv5';
 import { Keyv as Keyv6 } from 'keyv6';
 import { createClient } from 'redis';
 import { createClient as createClient5 } from 'redis5';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, SwitchmasterStore, type CacheClient, type StoreOptions } from '../src/index.ts';
 import { clientKinds, longTimeouts } from './clients.ts';
+import { isKeyv6 } from './keyvs.ts';
 
 assertNoLeaksOf('cache-manager');
 
@@ -190,31 +192,34 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
   });
 });
 
-describe('the layout of @keyv/redis', () => {
-  it.each<[string, (client: CacheClient, url: string) => [Keyv, Keyv]]>([
+describe('the layout of @keyv/redis 5', () => {
+  it.each<[string, (client: CacheClient, url: string) => unknown[]]>([
     [
       'matches createKeyv()',
       (client, url) => [
         createStore({ client, namespace: 'app', ...longTimeouts }),
-        new Keyv({ store: new KeyvRedis(url), namespace: 'app', useKeyPrefix: false }),
+        new Keyv5({ store: new KeyvRedis5(url), namespace: 'app', useKeyPrefix: false }),
       ],
     ],
     [
       'matches new Keyv({ store })',
       (client, url) => [
-        new Keyv({ store: new SwitchmasterStore({ client, ...longTimeouts }) }),
-        new Keyv({ store: new KeyvRedis(url) }),
+        new Keyv5({ store: new SwitchmasterStore({ client, ...longTimeouts }) }),
+        new Keyv5({ store: new KeyvRedis5(url) }),
       ],
     ],
     [
       'matches new Keyv({ store, namespace })',
       (client, url) => [
-        new Keyv({ store: new SwitchmasterStore({ client, ...longTimeouts }), namespace: 'app' }),
-        new Keyv({ store: new KeyvRedis(url), namespace: 'app' }),
+        new Keyv5({ store: new SwitchmasterStore({ client, ...longTimeouts }), namespace: 'app' }),
+        new Keyv5({ store: new KeyvRedis5(url), namespace: 'app' }),
       ],
     ],
   ])('%s', async (_, make) => {
-    const [ours, theirs] = make(redis, `redis://127.0.0.1:${port}`).map(autoDisconnect) as [Keyv, Keyv];
+    const [ours, theirs] = (make(redis, `redis://127.0.0.1:${port}`) as Keyv[]).map(autoDisconnect) as [
+      Keyv,
+      Keyv,
+    ];
     await theirs.set('a', { deep: ['x'] }, 60_000);
     expect(await ours.get('a')).toEqual({ deep: ['x'] });
     await ours.set('b', 2, 60_000);
@@ -226,14 +231,14 @@ describe('the layout of @keyv/redis', () => {
 describe.each([undefined, 'app'])('the layout of @keyv/redis 6 with the namespace %s', (namespace) => {
   const options = namespace === undefined ? ({ layout: 'no-namespace' } as const) : { namespace };
 
-  it.each<[string, () => Keyv | Keyv6]>([
+  it.each<[string, () => Keyv]>([
     ['createStore()', () => createStore({ client: redis, ...options, ...longTimeouts })],
     [
       'Keyv 6',
       () => new Keyv6({ store: new SwitchmasterStore({ client: redis, ...options, ...longTimeouts }) }),
     ],
   ])('is shared with %s', async (_, create) => {
-    const ours = autoDisconnect(create() as Keyv);
+    const ours = autoDisconnect(create());
     const theirs = autoDisconnect(createKeyv6(`redis://127.0.0.1:${port}`, namespace ? { namespace } : {}));
     const value = { text: ':x', bytes: Buffer.from('hi'), big: 10n };
     await theirs.set('a', value, 60_000);
@@ -264,9 +269,12 @@ describe('the namespace', () => {
     ) as [Keyv, Keyv];
     await Promise.all([users.set('1', 'user'), orders.set('1', 'order')]);
     const listed: unknown[] = [];
-    for await (const entry of users.iterator?.(undefined) ?? []) listed.push(entry);
+    for await (const entry of users.iterator()) listed.push(entry);
     await users.clear();
-    expect([listed, await redis.keys('*')]).toEqual([[['1', 'user']], ['orders::keyv:1']]);
+    expect([listed, await redis.keys('*')]).toEqual([
+      [['1', 'user']],
+      [isKeyv6 ? 'orders::1' : 'orders::keyv:1'],
+    ]);
   });
 
   it('cannot contain the separator', () => {
@@ -330,6 +338,14 @@ describe('errors', () => {
     const left = await Promise.all(['cache::a', 'cache::b'].map((key) => redis.pttl(key)));
     expect(left.map((ms) => (ms === -1 ? 'none' : Math.ceil(ms / 60_000)))).toEqual([minutes, minutes]);
     expect(warn).not.toHaveBeenCalled();
+  });
+
+  it('a TTL of 0 deletes the key in Keyv 6, and means no expiry in Keyv 5', async () => {
+    const keyv = autoDisconnect(createStore({ client: redis, ttlMs: 600_000, ...longTimeouts }));
+    await keyv.setMany(['a', 'b'].map((key) => ({ key, value: 'old' })));
+    await Promise.all([keyv.set('a', 1, 0), keyv.setMany([{ key: 'b', value: 2, ttl: 0 }])]);
+    const left = await Promise.all(['cache::a', 'cache::b'].map((key) => redis.pttl(key)));
+    expect(left).toEqual(isKeyv6 ? [-2, -2] : [-1, -1]);
   });
 
   it.each([NaN, '1h', { ttl: 60 }])('a TTL of %o is a failed write, with one warning', async (ttl) => {

@@ -3,9 +3,9 @@ import { createCache } from 'cache-manager';
 import { caching } from 'cache-manager5';
 import { createCache as createCache6 } from 'cache-manager6';
 import { Keyv } from 'keyv';
-import { Keyv as Keyv6 } from 'keyv6';
 import { describe, expect, it } from 'vitest';
 import { createLegacyStore, createStore, SwitchmasterStore, type StoreOptions } from '../src/index.ts';
+import { secondCopies, withThrowOnErrors } from './keyvs.ts';
 import { autoDisconnect, SingleMaster } from './single-master.ts';
 
 const master = new SingleMaster();
@@ -22,23 +22,25 @@ async function outcomes(calls: readonly unknown[]): Promise<string[]> {
 describe('throwOnErrors', () => {
   it.each<[string, string, () => unknown]>([
     ['in createStore()', 'rejected', () => createStore(master.options(throwing))],
-    ['as a property', 'rejected', () => Object.assign(createStore(master.options()), throwing)],
-    ["on the application's Keyv 5", 'rejected', () => new Keyv({ store: bareStore(), ...throwing })],
-    ['on a store in Keyv 5', 'rejected', () => new Keyv({ store: bareStore(throwing) })],
-    ['on a store in Keyv 6', 'rejected', () => new Keyv6({ store: bareStore(throwing) })],
+    ['as a property', 'rejected', () => withThrowOnErrors(createStore(master.options()), true)],
     [
-      'on a store in a Keyv 6 with a listener',
-      'fulfilled',
-      () => new Keyv6({ store: bareStore(throwing) }).on('error', () => {}),
+      "on the application's Keyv",
+      'rejected',
+      () => withThrowOnErrors(new Keyv({ store: bareStore() }), true),
     ],
+    ["on a store in the application's Keyv", 'rejected', () => new Keyv({ store: bareStore(throwing) })],
+    // cache-manager 8 adds one.
+    ['with a listener', 'rejected', () => new Keyv({ store: bareStore(throwing) }).on('error', () => {})],
+    ['in a second copy of Keyv 6', 'rejected', () => new secondCopies[6]({ store: bareStore(throwing) })],
     [
-      'turned off again',
+      'in a second copy of Keyv 6 with a listener',
       'fulfilled',
-      () => Object.assign(createStore(master.options(throwing)), { throwOnErrors: false }),
+      () => new secondCopies[6]({ store: bareStore(throwing) }).on('error', () => {}),
     ],
+    ['turned off again', 'fulfilled', () => withThrowOnErrors(createStore(master.options(throwing)), false)],
     ['not set in createStore()', 'fulfilled', () => createStore(master.options())],
-    ['not set on Keyv 5', 'fulfilled', () => new Keyv({ store: bareStore() })],
-    ['not set on Keyv 6', 'fulfilled', () => new Keyv6({ store: bareStore() })],
+    ["not set on the application's Keyv", 'fulfilled', () => new Keyv({ store: bareStore() })],
+    ['not set on a second copy of Keyv 6', 'fulfilled', () => new secondCopies[6]({ store: bareStore() })],
   ])('%s: failed operations are %s', async (_, expected, create) => {
     const keyv = autoDisconnect(create() as Keyv);
     expect([await keyv.get('absent'), await keyv.delete('absent')]).toEqual([undefined, false]);
@@ -68,8 +70,8 @@ describe('throwOnErrors', () => {
     expect(await keyv.get('revoked')).toEqual([1]);
   });
 
-  it.each([createCache6, createCache])(
-    'cache-manager 6 and 7 turn a failed read into a miss (%#)',
+  it.each([createCache6 as unknown as typeof createCache, createCache])(
+    'cache-manager 6 to 8 turn a failed read into a miss (%#)',
     async (create) => {
       const cache = autoDisconnect(create({ stores: [createStore(master.options(throwing))] }));
       const run = (): Promise<string[]> =>
@@ -92,6 +94,13 @@ it('rejects an iteration whose values could not be read', async () => {
   await master.denying(['get'], () =>
     expect(store.iterator().next()).rejects.toThrow('may be incomplete. GET failed'),
   );
+});
+
+it('createStore() rejects such an iteration although its Keyv has an error listener', async () => {
+  const keyv = autoDisconnect(createStore(master.options()));
+  keyv.on('error', () => {});
+  await keyv.set('a', 1);
+  await master.denying(['get'], () => expect(keyv.iterator().next()).rejects.toThrow('may be incomplete'));
 });
 
 it('while the breaker is open, listings reject, and throwOnErrors serves no stale value', async () => {

@@ -2,9 +2,9 @@
 
 import { setImmediate as nextIteration } from 'node:timers/promises';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { Keyv, type Deserialize } from 'keyv';
-import { Keyv as Keyv6 } from 'keyv6';
+import { Keyv } from 'keyv';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { secondCopies, withFormat, type Format } from './keyvs.ts';
 import { createScriptedStore, type ScriptedClient } from './scripted-store.ts';
 
 const redisKey = 'cache::key';
@@ -20,11 +20,10 @@ beforeEach(() => {
   return () => void vi.useRealTimers();
 });
 
-async function open(
-  format: Partial<Pick<Keyv, 'serialize' | 'deserialize'>> = {},
-): Promise<[Keyv, ScriptedClient]> {
+async function open(format?: Format): Promise<[Keyv, ScriptedClient]> {
   const [store, client] = await createScriptedStore(options);
-  return [Object.assign(new Keyv({ store, namespace: 'cache', useKeyPrefix: false }), format), client];
+  const keyv = new Keyv({ store, namespace: 'cache', useKeyPrefix: false });
+  return [format ? withFormat(keyv, format) : keyv, client];
 }
 
 test('getMany() misses a copy that expires while it reads other keys', async () => {
@@ -35,6 +34,8 @@ test('getMany() misses a copy that expires while it reads other keys', async () 
   client.data.set('cache::other', JSON.stringify(entry('read')));
   const deliver = client.delayReplies('GET');
   const values = keyv.getMany(['key', 'longer', 'other']);
+  // Keyv 6 runs its hooks before it calls the store.
+  await nextIteration();
   vi.advanceTimersByTime(1001);
   deliver();
   expect(await values).toEqual([undefined, 'copy', 'read']);
@@ -42,7 +43,7 @@ test('getMany() misses a copy that expires while it reads other keys', async () 
 });
 
 describe('with compression', () => {
-  const gzip = { serialize: compress, deserialize: decompress };
+  const gzip = { stringify: compress, parse: decompress };
 
   test.each([
     [1000, 900, 'old'],
@@ -58,11 +59,11 @@ describe('with compression', () => {
   });
 
   test('the TTL of a write includes the time to serialize it', async () => {
-    const [keyv, client] = await open(gzip);
-    keyv.serialize = (data) => {
+    const stringify = (data: unknown): string => {
       vi.advanceTimersByTime(100);
       return compress(data);
     };
+    const [keyv, client] = await open({ ...gzip, stringify });
     await keyv.set('key', 'old', 1000);
     client.data.set(redisKey, compress(entry('renewed')));
     expect(await keyv.get('key')).toBe('old');
@@ -70,31 +71,33 @@ describe('with compression', () => {
     expect(await keyv.get('key')).toBe('renewed');
   });
 
-  test.each<[string, Deserialize]>([
+  test.each<[string, Format['parse']]>([
     ['is still being decoded', () => new Promise(() => {})],
     ['could not be decoded', () => Promise.reject(new Error('No key'))],
-  ])('a copy is not served if its expiry %s', async (_, deserialize) => {
-    const [keyv, client] = await open({ ...gzip, deserialize });
+  ])('a copy is not served if its expiry %s', async (_, parse) => {
+    const [keyv, client] = await open({ ...gzip, parse });
     await keyv.set('key', 'old', 1000);
-    keyv.deserialize = decompress;
+    withFormat(keyv, gzip);
     client.data.set(redisKey, compress(entry('renewed')));
     expect(await keyv.get('key')).toBe('renewed');
   });
 
   test('the store decodes once for overlapping reads, and neither for a hit nor for a write without a TTL', async () => {
-    const deserialize = vi.fn<(text: string) => Promise<never>>((text) => nextIteration(decompress(text)));
-    const [keyv, client] = await open({ ...gzip, deserialize });
+    const parse = vi.fn<(text: string) => Promise<never>>((text) => nextIteration(decompress(text)));
+    const [keyv, client] = await open({ ...gzip, parse });
     client.data.set(redisKey, compress(entry('old', 1000)));
     await Promise.all([keyv.get('key'), keyv.get('key')]);
     client.data.clear();
     expect(await keyv.get('key')).toBe('old');
     await keyv.set('other', 'value');
     // Keyv itself decodes once per read.
-    expect(deserialize).toHaveBeenCalledTimes(3 + 1);
+    expect(parse).toHaveBeenCalledTimes(3 + 1);
   });
 });
 
-describe('under Keyv 6, memory serves', () => {
+describe('under a second copy of Keyv 6, memory serves', () => {
+  const Keyv6 = secondCopies[6];
+
   test('only its own writes in a custom format, and warns once', async () => {
     using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
     const [store, client] = await createScriptedStore(options);

@@ -57,7 +57,7 @@ async function openStore(options: StoreOptions): Promise<Keyv> {
 }
 
 function storeOf(keyv: Keyv): SwitchmasterStore {
-  return keyv.store as SwitchmasterStore;
+  return keyv.store as unknown as SwitchmasterStore;
 }
 
 async function clusterAndResolver(options?: ClusterOptions): Promise<[Cluster, Resolver]> {

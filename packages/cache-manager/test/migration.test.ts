@@ -1,4 +1,4 @@
-import KeyvRedis, { createKeyv } from '@keyv/redis';
+import KeyvRedis6, { createKeyv as createKeyv6 } from '@keyv/redis';
 import { CACHE_MANAGER, CacheModule, type CacheModuleOptions } from '@nestjs/cache-manager';
 import { Test } from '@nestjs/testing';
 import { createResolver } from '@switchmaster/core';
@@ -7,8 +7,9 @@ import type { Cache } from 'cache-manager';
 import { redisStore as ioredisYet } from 'cache-manager-ioredis-yet';
 import { redisStore as redisYet } from 'cache-manager-redis-yet';
 import { caching } from 'cache-manager5';
-import { Keyv } from 'keyv';
-import KeyvRedis6, { createKeyv as createKeyv6 } from 'keyv-redis6';
+import type { Keyv } from 'keyv';
+import KeyvRedis, { createKeyv } from 'keyv-redis5';
+import { Keyv as Keyv5 } from 'keyv5';
 import { Keyv as Keyv6 } from 'keyv6';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import {
@@ -54,7 +55,7 @@ async function yet(library: 'redis' | 'ioredis', keyPrefix = ''): Promise<Store>
 }
 
 // The rows of the table of cache stores in docs/reference/migrate.md.
-it.each<[string, (url: string) => Store | Promise<Store>, () => Keyv | Promise<Keyv>]>([
+it.each<[string, (url: string) => Store | Promise<Store>, () => Keyv | Keyv5 | Promise<Keyv>]>([
   ['@keyv/redis 6 with a namespace', (url) => createKeyv6(url, app), () => ours(app)],
   [
     '@keyv/redis 6 with a separator',
@@ -67,18 +68,33 @@ it.each<[string, (url: string) => Store | Promise<Store>, () => Keyv | Promise<K
   ['createKeyv() with a namespace', (url) => createKeyv(url, app), () => ours(app)],
   ['createKeyv() with a separator', (url) => createKeyv(url, withColon), () => ours(withColon)],
   ['createKeyv() without a namespace', (url) => createKeyv(url), () => ours(noNamespace)],
-  ['new Keyv()', (url) => new Keyv({ store: new KeyvRedis(url) }), () => new Keyv({ store: bare() })],
+  ['new Keyv()', (url) => new Keyv5({ store: new KeyvRedis(url) }), () => new Keyv5({ store: bare() })],
   [
     'new Keyv() with an empty namespace',
-    (url) => new Keyv({ store: new KeyvRedis(url), namespace: '' }),
+    (url) => new Keyv5({ store: new KeyvRedis(url), namespace: '' }),
     () => ours(noNamespace),
   ],
-  ['KeyvRedis in Nest', (url) => inNest(new KeyvRedis(url)), () => inNest(ours(noNamespace))],
-  ['KeyvRedis in Nest with a namespace', (url) => inNest(new KeyvRedis(url), app), () => inNest(bare(), app)],
+  ['KeyvRedis 6 in Nest', (url) => inNest(new KeyvRedis6(url)), () => inNest(ours(noNamespace))],
   [
-    'KeyvRedis in Nest with a namespace, from a Keyv',
-    (url) => inNest(new KeyvRedis(url), app),
-    () => inNest(new Keyv({ store: bare(), ...app })),
+    'KeyvRedis 6 in Nest with a namespace',
+    (url) => inNest(new KeyvRedis6(url), app),
+    () => inNest(ours(app)),
+  ],
+  [
+    'KeyvRedis 6 in Nest, from a bare store',
+    (url) => inNest(new KeyvRedis6(url), app),
+    () => inNest(bare(), app),
+  ],
+  // Nest creates these two Keyvs if the application has Keyv 5.
+  [
+    'KeyvRedis 5 in Nest',
+    (url) => new Keyv5({ store: new KeyvRedis(url), namespace: undefined as never }),
+    () => inNest(ours(noNamespace)),
+  ],
+  [
+    'KeyvRedis 5 in Nest with a namespace',
+    (url) => new Keyv5({ store: new KeyvRedis(url), ...app }),
+    () => inNest(new Keyv5({ store: bare(), ...app })),
   ],
   ['redis-yet', () => yet('redis'), () => ours({ layout: 'json' })],
   ['redis-yet with a prefix', () => yet('redis', 'p'), () => json('p:')],
@@ -126,9 +142,9 @@ it("with the separator ':', clear() covers every string under the namespace", as
 });
 
 it.each<[string, number, () => Store]>([
-  ['Keyv 5', 1, () => new Keyv({ store: bare(), namespace: '' })],
+  ['Keyv 5', 1, () => new Keyv5({ store: bare(), namespace: '' })],
   ['Keyv 6', 1, () => new Keyv6({ store: bare(), namespace: '' })],
-  ['a Keyv whose store has one', 0, () => new Keyv({ store: bare({ namespace: 'cache' }), namespace: '' })],
+  ['a Keyv whose store has one', 0, () => new Keyv5({ store: bare({ namespace: 'cache' }), namespace: '' })],
   ['createStore()', 0, () => ours({})],
 ])('%s without a namespace keeps its keys, with %i warnings', async (_, count, create) => {
   await autoDisconnect(create()).set('a', 1, 600_000);

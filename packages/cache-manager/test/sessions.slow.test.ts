@@ -43,5 +43,7 @@ it.each(['failover', 'kill'] as const)('no session is lost in a %s, with any cli
   // A crash can lose both the logout and the new session.
   if (fault === 'kill') return;
   expect(await Promise.all(stores.map((store) => store.get('again')))).toEqual(['new', 'new', 'new']);
-  expect(stores.map(({ store }) => (store as SwitchmasterStore).stats.failures)).toEqual([0, 0, 0]);
+  expect(stores.map(({ store }) => (store as unknown as SwitchmasterStore).stats.failures)).toEqual([
+    0, 0, 0,
+  ]);
 });

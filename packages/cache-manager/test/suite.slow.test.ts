@@ -2,7 +2,7 @@ import { createResolver, type Resolver } from '@switchmaster/core';
 import { allowWarning } from '@switchmaster/test-support/warnings';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import keyvTestSuite, { keyvIteratorTests } from '@keyv/test-suite';
-import { Keyv } from 'keyv';
+import { Keyv as Keyv5 } from 'keyv5';
 import { Keyv as Keyv6 } from 'keyv6';
 import * as vitest from 'vitest';
 import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
@@ -81,8 +81,8 @@ for (const kind of clientKinds) {
         return opened;
       };
       describe('Keyv 5', () => {
-        keyvTestSuite(vitest, Keyv, store);
-        keyvIteratorTests(forKeyv5, Keyv, store);
+        keyvTestSuite(vitest, Keyv5, store);
+        keyvIteratorTests(forKeyv5, Keyv5, store);
       });
       describe('Keyv 6', () => {
         keyvTestSuite(forKeyv6, Keyv6 as never, store);

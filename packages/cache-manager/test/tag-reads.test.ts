@@ -2,7 +2,7 @@
 
 import { CacheTags } from '@cacheable/utils';
 import { CacheTags as CacheTags2 } from 'cacheable-utils2';
-import { Keyv } from 'keyv';
+import { Keyv as Keyv5 } from 'keyv5';
 import { Keyv as Keyv6 } from 'keyv6';
 import { describe, expect, it } from 'vitest';
 import type { SwitchmasterStore } from '../src/index.ts';
@@ -15,7 +15,7 @@ type Tags = Pick<CacheTags, 'setKeyTags' | 'invalidateTag' | 'getStaleKeys'>;
 const versions: Record<string, (store: SwitchmasterStore) => Tags> = {
   2: (store) =>
     new CacheTags2({
-      store: new Keyv({ store, namespace: 'cache', useKeyPrefix: false }).on('error', ignore),
+      store: new Keyv5({ store, namespace: 'cache', useKeyPrefix: false }).on('error', ignore),
     }),
   3: (store) => {
     const keyv = new Keyv6({ store, namespace: 'cache' });

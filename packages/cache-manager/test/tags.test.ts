@@ -1,11 +1,11 @@
-import { CacheTags } from 'cacheable-utils2';
+import { CacheTags } from '@cacheable/utils';
 import { SwitchmasterError } from '@switchmaster/core';
 import { until } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
-import { Keyv } from 'keyv';
-import { Keyv as Keyv6 } from 'keyv6';
+import { Keyv, type KeyvValue } from 'keyv';
 import { describe, expect, it, vi } from 'vitest';
 import { createStore, SwitchmasterStore, type StoreOptions } from '../src/index.ts';
+import { secondCopies } from './keyvs.ts';
 import { autoDisconnect, SingleMaster } from './single-master.ts';
 
 const master = new SingleMaster();
@@ -53,8 +53,11 @@ describe.each<[string, () => Keyv]>([
   ['a store with memory', () => createStore(master.options({ ttlMs, memory: true }))],
   ["the layout 'json'", () => createStore(master.options({ ttlMs, layout: 'json' }))],
   ['a bare store', () => new Keyv({ store: bareStore({ ttlMs }) })],
-  ['Keyv 5', () => new Keyv({ store: bareStore(), ttl: ttlMs + 0.5 })],
-  ['Keyv 6', () => new Keyv6({ store: bareStore({ layout: 'keyv' }), ttl: ttlMs }) as unknown as Keyv],
+  ["the application's Keyv", () => new Keyv({ store: bareStore(), ttl: ttlMs + 0.5 })],
+  [
+    'a second copy of Keyv 6',
+    () => new secondCopies[6]({ store: bareStore({ layout: 'keyv' }), ttl: ttlMs }),
+  ],
 ])('the default TTL of %s', (_, open) => {
   it.each(['set', 'setMany'])('applies to everything but a counter in %s()', async (method) => {
     const keyv = autoDisconnect(open());
@@ -64,12 +67,12 @@ describe.each<[string, () => Keyv]>([
       { key: '--cacheable--tags--:default:key:page', value: { tags: { product: 1 } }, ttl: ttlMs },
       { key: `/search?q=${counter}s`, value: 'a page' },
     ];
-    if (method === 'setMany') await keyv.setMany(entries);
+    if (method === 'setMany') await keyv.setMany<unknown>(entries);
     else for (const { key, value, ttl } of entries) await keyv.set(key, value, ttl);
 
     for (const { key, value } of entries) {
       const expires = key !== counter;
-      const raw = await keyv.getRaw(key);
+      const raw = (await keyv.getRaw(key)) as KeyvValue<unknown> | undefined;
       expect(raw?.value).toEqual(value);
       expect(raw?.expires !== undefined, `${key} expires in Keyv`).toBe(expires);
       expect(await expiresInRedis(key), `${key} expires in Redis`).toBe(expires);
@@ -80,7 +83,7 @@ describe.each<[string, () => Keyv]>([
 it.each<[string, () => Keyv]>([
   ['createStore()', () => createStore(master.options({ ttlMs }))],
   ['a bare store', () => new Keyv({ store: bareStore({ ttlMs }) })],
-  ['Keyv 5', () => new Keyv({ store: bareStore(), ttl: ttlMs })],
+  ["the application's Keyv", () => new Keyv({ store: bareStore(), ttl: ttlMs })],
 ])('the default TTL of %s does not expire the tags of an entry that has no TTL', async (_, open) => {
   const store = autoDisconnect(open());
   await new CacheTags({ store }).setKeyTags('page', ['product']);
@@ -138,7 +141,10 @@ it('clear() deletes a counter, and a pattern does not', async () => {
 });
 
 it('a failed invalidateTag() takes effect in its own process at once, and is repeated', async () => {
-  const [store, other] = [0, 1].map(() => autoDisconnect(createStore(master.options()))) as [Keyv, Keyv];
+  const [store, other] = [
+    autoDisconnect(createStore(master.options())),
+    autoDisconnect(createStore(master.options())),
+  ];
   const tags = new CacheTags({ store });
   await tags.setKeyTags('page', ['product']);
   await master.node.command('CONFIG', 'SET', 'maxmemory', '1');

@@ -2,11 +2,11 @@ import type { Resolver } from '@switchmaster/core';
 import { createRedis } from '@switchmaster/ioredis';
 import { createClient as createFollowing, type createClientPool } from '@switchmaster/node-redis';
 import { createCache } from 'cache-manager';
-import { createCache as createCache6 } from 'cache-manager6';
 import type { Redis } from 'ioredis';
 import type { Redis as Redis5 } from 'ioredis5';
 import type { Redis as Valkey } from 'iovalkey';
-import { Keyv, type KeyvStoreAdapter } from 'keyv';
+import { Keyv } from 'keyv';
+import { Keyv as Keyv5, type KeyvStoreAdapter } from 'keyv5';
 import type { createClient, createSentinel } from 'redis';
 import type { createClient as createClient5 } from 'redis5';
 import { expectTypeOf, test } from 'vitest';
@@ -14,15 +14,17 @@ import { createStore, SwitchmasterStore, type CacheClient } from '../src/index.t
 
 declare const resolver: Resolver;
 
-test('cache-manager 6 and 7 accept the result of createStore()', () => {
+test('cache-manager accepts the result of createStore()', () => {
   const store = createStore({ resolver, namespace: 'app' });
-  expectTypeOf(store).toEqualTypeOf<Keyv>();
+  expectTypeOf(store).toExtend<Keyv>();
+  expectTypeOf(store.store).toExtend<SwitchmasterStore>();
+  store.store.on('state', (state) => expectTypeOf(state).toEqualTypeOf<'closed' | 'open' | 'recovering'>());
   createCache({ stores: [store] });
-  createCache6({ stores: [store] });
 });
 
-test('SwitchmasterStore is a Keyv 5 adapter', () => {
+test('SwitchmasterStore is an adapter for Keyv 5 and 6', () => {
   expectTypeOf<SwitchmasterStore>().toExtend<Omit<KeyvStoreAdapter, 'get' | 'getMany' | 'setMany' | 'on'>>();
+  expectTypeOf(new Keyv5({ store: new SwitchmasterStore({ resolver }) })).toEqualTypeOf<Keyv5>();
   expectTypeOf(new Keyv({ store: new SwitchmasterStore({ resolver }) })).toEqualTypeOf<Keyv>();
 });
 
@@ -44,7 +46,7 @@ test('node-redis pools and sentinel clients are not CacheClients', () => {
 test('options are checked', () => {
   expectTypeOf(
     createStore({ resolver: { name: 'mymaster', sentinels: ['s1:26379'] }, memory: true }),
-  ).toEqualTypeOf<Keyv>();
+  ).toExtend<Keyv>();
   // @ts-expect-error unknown option
   createStore({ resolver, timeout: 1 });
   // @ts-expect-error a URL is not a client

@@ -3,6 +3,7 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type * as KeyvOwner from '../src/keyv/owner.ts';
 import type { StoreOptions } from '../src/options/options.ts';
 import { SwitchmasterStore } from '../src/keyv/store.ts';
+import { isKeyv6 } from './keyvs.ts';
 
 const client = {
   isOpen: true,
@@ -40,12 +41,12 @@ it('warns once when 500 stores use one client, and does not count disconnected o
 });
 
 it('warns once if Keyv lacks the method that the store patches', async () => {
-  const name = '_isValidStorageAdapter';
+  const name = isKeyv6 ? 'setTtl' : '_isValidStorageAdapter';
   const original: unknown = Reflect.get(Keyv.prototype, name);
   onTestFinished(() => void Reflect.set(Keyv.prototype, name, original));
   Reflect.set(Keyv.prototype, name, undefined);
   const freshCopy = '../src/keyv/owner.ts?unpatched';
   const { onOwner } = (await import(freshCopy)) as typeof KeyvOwner;
   for (const store of [{}, {}]) onOwner(store, () => {});
-  expect(warnings).toEqual([expect.stringMatching(/lacks _isValidStorageAdapter.*throwOnErrors/)]);
+  expect(warnings).toEqual([expect.stringMatching(`lacks ${name}.*throwOnErrors`)]);
 });

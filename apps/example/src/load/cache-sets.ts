@@ -39,7 +39,7 @@ export class CacheSets {
   }
 
   get #failures(): number {
-    const { failures, bypassed } = (this.#keyv.store as SwitchmasterStore).stats;
+    const { failures, bypassed } = (this.#keyv.store as unknown as SwitchmasterStore).stats;
     return failures + bypassed;
   }
 }

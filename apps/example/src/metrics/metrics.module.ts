@@ -20,7 +20,7 @@ import { MetricsController } from './metrics.controller.ts';
       useFactory: (resolver: Resolver, cache: Cache): Registry => {
         const register = new Registry();
         collectDefaultMetrics({ register });
-        const quotes = cache.stores[0]?.store as SwitchmasterStore;
+        const quotes = cache.stores[0]?.store as unknown as SwitchmasterStore;
         registerMetrics(resolver, register, { caches: { quotes } });
         return register;
       },

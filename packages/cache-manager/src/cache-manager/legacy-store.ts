@@ -1,5 +1,5 @@
-import type { Keyv } from 'keyv';
 import { createKeyv } from '../keyv/create-keyv.ts';
+import { keyvVersion } from '../keyv/version.ts';
 import type { StoreOptions } from '../options/options.ts';
 import type { CacheClient } from '../redis/client.ts';
 import { firstBackends, type SwitchmasterStore } from '../keyv/store.ts';
@@ -59,9 +59,12 @@ export function createLegacyStore(options: StoreOptions): LegacyStore {
   return legacyStoreOf(createKeyv(options, 'createLegacyStore'));
 }
 
-export function legacyStoreOf(keyv: Keyv, defaultTtl?: number): LegacyStore {
-  const adapter = keyv.store as SwitchmasterStore;
-  const ttlOr = (ttl: unknown): number | undefined => (ttl as number | undefined) ?? keyv.ttl ?? defaultTtl;
+export function legacyStoreOf(keyv: ReturnType<typeof createKeyv>, defaultTtl?: number): LegacyStore {
+  const adapter: SwitchmasterStore = keyv.store;
+  const ttlOr = (ttl: unknown): number | undefined => {
+    const given = (ttl as number | undefined) ?? keyv.ttl ?? defaultTtl;
+    return given === 0 ? keyvVersion.noExpiry : given;
+  };
   const store: LegacyStore = {
     adapter,
     get client() {
@@ -84,7 +87,7 @@ export function legacyStoreOf(keyv: Keyv, defaultTtl?: number): LegacyStore {
     deleteByPattern: (pattern) => adapter.deleteByPattern(pattern),
     keys: (pattern) => adapter.keys(pattern),
     ttl: async (key) => {
-      const entry = await keyv.get(key, { raw: true });
+      const entry = (await keyv.getRaw(key)) as { readonly expires?: unknown } | undefined;
       if (entry === undefined) return -2;
       return typeof entry.expires === 'number' ? Math.max(0, entry.expires - Date.now()) : -1;
     },

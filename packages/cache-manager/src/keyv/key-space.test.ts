@@ -1,18 +1,18 @@
-import { createRequire } from 'node:module';
 import { Keyv } from 'keyv';
+import { Keyv as Keyv5 } from 'keyv5';
 import { Keyv as Keyv6 } from 'keyv6';
 import { describe, expect, it } from 'vitest';
+import { isKeyv6, secondCopies } from '../../test/keyvs.ts';
 import { createScriptedStore, ScriptedClient } from '../../test/scripted-store.ts';
 import { autoDisconnect } from '../../test/single-master.ts';
 import { createStore } from '../cache-manager/create-store.ts';
 import type { StoreOptions } from '../options/options.ts';
 
-const { Keyv: OtherKeyv5 } = createRequire(import.meta.url)('keyv') as { Keyv: typeof Keyv };
-
 const versions = {
-  'Keyv 5': Keyv,
-  'a second copy of Keyv 5': OtherKeyv5,
-  'Keyv 6': Keyv6 as unknown as typeof Keyv,
+  'Keyv 5': Keyv5 as unknown as typeof Keyv,
+  'a second copy of Keyv 5': secondCopies[5],
+  'Keyv 6': Keyv6,
+  'a second copy of Keyv 6': secondCopies[6],
 };
 
 /** Creates a Keyv for each namespace on one store. Returns the key that the first one writes, or the error. */
@@ -33,7 +33,7 @@ async function keyOf(
 }
 
 describe.each(Object.entries(versions))('under %s', (version, Class) => {
-  const isKeyv6 = version === 'Keyv 6';
+  const addsPrefix = version.endsWith('5');
 
   it.each<[StoreOptions, (string | undefined)[], ofKeyv5: string, ofKeyv6: string]>([
     [{}, [undefined], 'keyv::keyv:k', 'cache::k'],
@@ -43,7 +43,7 @@ describe.each(Object.entries(versions))('under %s', (version, Class) => {
     [{ namespace: 'a' }, [undefined], 'a::keyv:k', 'a::k'],
     [{ namespace: 'a' }, [undefined, undefined], 'a::keyv:k', 'a::k'],
   ])('a store with %j and Keyvs with %j stores its values', async (options, namespaces, ofKeyv5, ofKeyv6) => {
-    expect(await keyOf(Class, options, namespaces)).toBe(isKeyv6 ? ofKeyv6 : ofKeyv5);
+    expect(await keyOf(Class, options, namespaces)).toBe(addsPrefix ? ofKeyv5 : ofKeyv6);
   });
 
   it.each<[StoreOptions, (string | undefined)[], RegExp]>([
@@ -59,12 +59,12 @@ describe.each(Object.entries(versions))('under %s', (version, Class) => {
     async (namespace) => {
       const [store, client] = await createScriptedStore({ layout: 'keyv', namespace });
       await Object.assign(new Class({ store }), { namespace: 'b' }).set('k', 'value');
-      expect([...client.data.keys()]).toContain(isKeyv6 ? 'b::k' : 'b::b:k');
+      expect([...client.data.keys()]).toContain(addsPrefix ? 'b::b:k' : 'b::k');
     },
   );
 });
 
-it.each([Keyv, versions['Keyv 6']])(
+it.each([Keyv, secondCopies[6]])(
   'a second Keyv cannot replace the default of the first (%#)',
   async (Class) => {
     expect(await keyOf(Class, {}, [undefined, 'b'])).toMatch('its own store');
@@ -81,11 +81,15 @@ it('a Keyv may change its namespace, unless it shares its store', async () => {
   expect(() => (second.namespace = 'c')).toThrow('its own store');
 });
 
-it.each([true, false])('a second Keyv cannot differ from throwOnErrors %s', async (throwOnErrors) => {
-  const [store, client] = await createScriptedStore();
-  const first = new Keyv({ store, throwOnErrors }).on('error', () => {});
-  expect(() => new Keyv({ store, throwOnErrors })).not.toThrow();
-  expect(() => new Keyv({ store, throwOnErrors: !throwOnErrors })).toThrow('differ in `throwOnErrors`');
-  client.refused = ['SET'];
-  expect(await first.set('k', 'value').catch(() => 'rejected')).toBe(throwOnErrors && 'rejected');
-});
+// Keyv 6 has no such option.
+it.skipIf(isKeyv6).each([true, false])(
+  'a second Keyv 5 cannot differ from throwOnErrors %s',
+  async (throwOnErrors) => {
+    const [store, client] = await createScriptedStore();
+    const first = new Keyv5({ store, throwOnErrors }).on('error', () => {});
+    expect(() => new Keyv5({ store, throwOnErrors })).not.toThrow();
+    expect(() => new Keyv5({ store, throwOnErrors: !throwOnErrors })).toThrow('differ in `throwOnErrors`');
+    client.refused = ['SET'];
+    expect(await first.set('k', 'value').catch(() => 'rejected')).toBe(throwOnErrors && 'rejected');
+  },
+);

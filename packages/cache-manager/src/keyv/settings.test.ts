@@ -1,13 +1,12 @@
-import { createRequire } from 'node:module';
 import { createCache } from 'cache-manager';
 import { Keyv } from 'keyv';
+import { Keyv as Keyv5 } from 'keyv5';
 import { Keyv as Keyv6 } from 'keyv6';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { isKeyv6, secondCopies } from '../../test/keyvs.ts';
 import { createScriptedStore } from '../../test/scripted-store.ts';
 import type { LayoutName } from '../layout/layout.ts';
 import type { SwitchmasterStore } from './store.ts';
-
-const { Keyv: OtherKeyv5 } = createRequire(import.meta.url)('keyv') as { Keyv: typeof Keyv };
 
 type Wrap = (store: SwitchmasterStore) => { set(key: string, value: string, ttl?: number): Promise<unknown> };
 
@@ -24,11 +23,13 @@ beforeEach(() => {
 
 test.each<[string, ttl: string | undefined, Wrap]>([
   ['no Keyv', '60000', (store) => store],
-  ['Keyv 5', '60000', (store) => new Keyv({ store })],
-  ['a Keyv 5 that gets the store later', '60000', (store) => Object.assign(new Keyv(), { store })],
-  ['a Keyv 5 with a ttl', '5000', (store) => new Keyv({ store, ttl: 5000 })],
-  ['a Keyv 5 with the ttl 0', undefined, (store) => new Keyv({ store, ttl: 0 })],
-  ['a second copy of Keyv 5', '60000', (store) => new OtherKeyv5({ store })],
+  ['Keyv 5', '60000', (store) => new Keyv5({ store })],
+  ['a Keyv that gets the store later', '60000', (store) => Object.assign(new Keyv(), { store })],
+  ['a Keyv 5 with a ttl', '5000', (store) => new Keyv5({ store, ttl: 5000 })],
+  // Keyv 6 does not tell 0 from no `ttl`.
+  ['a Keyv with the ttl 0', isKeyv6 ? '60000' : undefined, (store) => new Keyv({ store, ttl: 0 })],
+  ['a second copy of Keyv 5', '60000', (store) => new secondCopies[5]({ store })],
+  ['a second copy of Keyv 6', '60000', (store) => new secondCopies[6]({ store })],
   ['Keyv 6', '60000', (store) => new Keyv6({ store })],
   ['a Keyv 6 with a ttl', '5000', (store) => new Keyv6({ store, ttl: 5000 })],
 ])('with ttlMs and %s, entries get the TTL %s', async (_, ttl, wrap) => {
@@ -42,8 +43,9 @@ test.each<[string, ttl: string | undefined, Wrap]>([
 });
 
 describe.each([
-  ['a second copy of Keyv 5', OtherKeyv5],
-  ['Keyv 6', Keyv6 as unknown as typeof Keyv],
+  ['a second copy of Keyv 5', secondCopies[5]],
+  ['a second copy of Keyv 6', secondCopies[6]],
+  ["the application's Keyv", Keyv],
 ])('with ttlMs and %s', (_, Class) => {
   test('cache-manager sees the expiry of entries that were written without a TTL', async () => {
     const [store] = await createScriptedStore({ ttlMs: 60_000, layout: 'keyv' });
@@ -65,6 +67,14 @@ describe.each([
     const writes = send.mock.calls.filter(([[name]]) => name === 'SET');
     expect(writes.map(([command]) => command.slice(2))).toEqual([['{"value":{"tags":{"product":1}}}']]);
   });
+});
+
+test("with ttlMs and the application's Keyv, cache-manager can store an entry without expiry", async () => {
+  const [store, client] = await createScriptedStore({ ttlMs: 60_000, layout: 'keyv' });
+  using send = vi.spyOn(client, 'sendCommand');
+  await createCache({ stores: [new Keyv({ store })] }).set('a', 1, isKeyv6 ? null : 0);
+  const writes = send.mock.calls.filter(([[name]]) => name === 'SET');
+  expect(writes.map(([command]) => command.slice(2))).toEqual([['{"value":1}']]);
 });
 
 test('with ttlMs and Keyv 6, an entry expires although its key contains the prefix of tags', async () => {
@@ -92,8 +102,8 @@ const useKeyPrefix = false;
 test.each<[LayoutName, string, key: string, Wrap]>([
   ['keyv', 'Keyv 6', 'app::a', (store) => new Keyv6({ store, namespace })],
   ['json', 'Keyv 6 without a namespace', 'a', (store) => new Keyv6({ store })],
-  ['json', 'Keyv 5', 'app:a', (store) => new Keyv({ store, namespace })],
-  ['json', 'Keyv 5 without a prefix or a namespace', 'a', (store) => new Keyv({ store, useKeyPrefix })],
+  ['json', 'Keyv 5', 'app:a', (store) => new Keyv5({ store, namespace })],
+  ['json', 'Keyv 5 without a prefix or a namespace', 'a', (store) => new Keyv5({ store, useKeyPrefix })],
 ])('with the layout %s and %s, the key is %s', async (layout, _, key, wrap) => {
   const [store, client] = await createScriptedStore({ layout });
   await wrap(store).set('a', 'value');
@@ -104,7 +114,11 @@ test.each<[LayoutName, string, key: string, Wrap]>([
 test.each<[LayoutName, string, Wrap]>([
   ['json', 'Keyv 6', (store) => new Keyv6({ store, namespace })],
   ['no-namespace', 'Keyv 6', (store) => new Keyv6({ store, namespace })],
-  ['json', 'Keyv 5 without a prefix', (store) => new Keyv({ store, namespace, useKeyPrefix })],
+  [
+    'json',
+    "the application's Keyv without a prefix",
+    (store) => new Keyv({ store, namespace, useKeyPrefix }),
+  ],
 ])('the layout %s refuses the namespace of %s', async (layout, _, wrap) => {
   const [store] = await createScriptedStore({ layout });
   expect(() => wrap(store)).toThrow("namespace 'app' cannot be applied");

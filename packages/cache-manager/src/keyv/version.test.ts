@@ -1,22 +1,79 @@
+import { expectWarnings } from '@switchmaster/test-support/warnings';
 import { Keyv } from 'keyv';
-import { Keyv as Keyv6 } from 'keyv6';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { isKeyv6, secondCopies } from '../../test/keyvs.ts';
 import { ScriptedClient } from '../../test/scripted-store.ts';
 import { autoDisconnect } from '../../test/single-master.ts';
 import { createStore } from '../cache-manager/create-store.ts';
-import { assertKeyv5 } from './version.ts';
+import { installedMajorOf } from './installed-major.ts';
+import { SwitchmasterStore } from './store.ts';
+import { zeroTtlBeside } from './version.ts';
 
-it('accepts Keyv 5 as the dependency', () => {
-  expect(() => assertKeyv5(Keyv)).not.toThrow();
+const open = (): Keyv => autoDisconnect(createStore({ client: new ScriptedClient() }));
+
+it("createStore() returns the application's Keyv, whose store is a SwitchmasterStore", () => {
+  const keyv = open();
+  expect(keyv).toBeInstanceOf(Keyv);
+  expect(keyv.store).toBeInstanceOf(SwitchmasterStore);
 });
 
-it('rejects Keyv 6 as the dependency, with the reason and the fix', () => {
-  expect(() => assertKeyv5(Keyv6)).toThrow(
-    /needs its own dependency keyv@5.*wrap\(\) never hits.*Remove the override/,
-  );
+it.each(isKeyv6 ? ([5, 6] as const) : ([6] as const))(
+  'a Keyv %i around createStore(), as a library for the other version creates it, throws with the fix',
+  (major) => {
+    const store = open();
+    expect(() => new secondCopies[major]({ store })).toThrow(
+      /cannot be the store of another Keyv. Install keyv@6 for .* keyv@5 for .*3\.1\.3/,
+    );
+  },
+);
+
+it.each(
+  isKeyv6
+    ? [
+        ['serialize', 'Keyv 6 has no `serialize`. Set `serialization` instead.'],
+        ['deserialize', 'Keyv 6 has no `deserialize`. Set `serialization` instead.'],
+        ['throwOnErrors', 'Keyv 6 has no `throwOnErrors`. Set `throwOnEmitError` instead.'],
+      ]
+    : [
+        ['serialization', 'Keyv 5 has no `serialization`. Set `serialize` and `deserialize` instead.'],
+        ['throwOnEmitError', 'Keyv 5 has no `throwOnEmitError`. Set `throwOnErrors` instead.'],
+      ],
+)('setting `%s`, which only the other version has, throws', (name, message) => {
+  expect(() => Object.assign(open(), { [name]: {} })).toThrow(message);
 });
 
-it('a Keyv 6 around createStore(), as an older CacheModule creates it, throws with the fix', () => {
-  const store = autoDisconnect(createStore({ client: new ScriptedClient() }));
-  expect(() => new Keyv6({ store })).toThrow(/cannot be the store of a Keyv 6.*3\.1\.3.*keyv@5/);
+it.each([
+  ['Keyv 4', undefined],
+  [
+    'Keyv 5.3',
+    class Keyv53 {
+      get(): void {}
+    },
+  ],
+])('loading the store beside %s throws, and names the versions to install', async (name, Class) => {
+  vi.doMock('keyv', () => ({ Keyv: Class }));
+  onTestFinished(() => vi.doUnmock('keyv'));
+  const freshCopy = `./version.ts?${name.replaceAll(/\W/g, '')}`;
+  await expect(import(freshCopy)).rejects.toThrow(/too old.*Install keyv@6 for .* keyv@5 for/);
+});
+
+it.each([
+  [5, Infinity],
+  [7, Infinity],
+  [8, 0],
+])('beside cache-manager %i, Keyv 6 gets the TTL 0 as %d', (major, ttl) => {
+  expect(zeroTtlBeside(major)).toBe(ttl);
+});
+
+it('if the version of cache-manager is unknown, the TTL 0 keeps its meaning in Keyv 6, with a warning', () => {
+  expectWarnings(/deletes a key that is set with the TTL 0.*npm install keyv@5/);
+  expect(zeroTtlBeside(undefined)).toBe(0);
+});
+
+it.each([
+  ['cache-manager', 8],
+  ['cache-manager7', 7],
+  ['not-installed', undefined],
+])('the installed version of %s is %s', (name, major) => {
+  expect(installedMajorOf(name)).toBe(major);
 });

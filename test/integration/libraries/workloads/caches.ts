@@ -4,7 +4,8 @@ import { createCache } from 'cache-manager';
 import { Cacheable } from 'cacheable';
 import { Cacheable as Cacheable2 } from 'cacheable2';
 import { Keyv } from 'keyv';
-import KeyvRedis6 from 'keyv-redis6';
+import KeyvRedis5 from 'keyv-redis5';
+import { Keyv as Keyv5 } from 'keyv5';
 import { createSentinel } from 'redis';
 import { ignore, type Setup, type Start, type Workload } from '../workload.ts';
 
@@ -41,21 +42,16 @@ function use(cache: Cache, { work, wrong }: Setup): Workload {
   };
 }
 
-export const cacheManager: Start = (setup) =>
-  use(createCache({ stores: [storeFor(setup).on('error', ignore)] }), setup);
+export const cacheManager: Start = (setup) => use(createCache({ stores: [storeFor(setup)] }), setup);
 
-export const cacheable2: Start = (setup) =>
-  useTags(
-    new Cacheable2({ secondary: storeFor(setup), namespace: setup.name, tags: true, ttl: '1h' }),
-    setup,
-  );
-
-export const cacheable3: Start = (setup) => {
-  const secondary = setup.isPlain
-    ? new KeyvRedis6(plainClient(setup))
-    : new SwitchmasterStore(optionsFor(setup));
-  return useTags(new Cacheable({ secondary, namespace: setup.name, tags: true, ttl: '1h' }), setup);
+export const cacheable2: Start = (setup) => {
+  const store = setup.isPlain ? new KeyvRedis5(plainClient(setup)) : new SwitchmasterStore(optionsFor(setup));
+  const secondary = new Keyv5({ store, namespace: setup.name, useKeyPrefix: false });
+  return useTags(new Cacheable2({ secondary, namespace: setup.name, tags: true, ttl: '1h' }), setup);
 };
+
+export const cacheable3: Start = (setup) =>
+  useTags(new Cacheable({ secondary: storeFor(setup), namespace: setup.name, tags: true, ttl: '1h' }), setup);
 
 function useTags(cache: Cacheable | Cacheable2, setup: Setup): Workload {
   cache.on('error', ignore);
