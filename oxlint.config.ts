@@ -262,8 +262,13 @@ export default defineConfig({
     },
     {
       // Nest modules are empty classes.
-      files: ['apps/example/src/**'],
+      files: ['apps/{example,nestjs-service}/src/**'],
       rules: { 'typescript/no-extraneous-class': 'off' },
+    },
+    {
+      // With `emitDecoratorMetadata`, Nest injects by a parameter's type, so that class must be imported as a value.
+      files: ['apps/nestjs-service/src/**'],
+      rules: { 'typescript/consistent-type-imports': 'off' },
     },
     {
       files: ['apps/**', 'scripts/**', 'test/{explorer,install,integration}/**', 'packages/cli/**'],

@@ -29,6 +29,18 @@ packageExtensions:
   '@keyv/test-suite':
     dependencies:
       keyv: ^5.6.0
+  # Users copy this application, so its package.json cannot use `workspace:`. Its README installs our packages.
+  nestjs-service:
+    dependencies:
+      '@switchmaster/cache-manager': workspace:^
+      '@switchmaster/core': workspace:^
+      '@switchmaster/ioredis': workspace:^
+      '@switchmaster/nestjs': workspace:^
+      '@switchmaster/node-redis': workspace:^
+      '@switchmaster/telemetry': workspace:^
+      '@switchmaster/testing': workspace:^
+      # An optional peer of Nest's dependencies. With another version, pnpm would install a second copy of Nest.
+      supports-color: ^7.2.0
 
 overrides:
   '@keyv/redis@5>keyv:peer': '-'

@@ -23,6 +23,7 @@ import { expectExamples, expectLine } from './expect.ts';
 import { TempProject } from './temp-project.ts';
 import { fromTarballs, guides, extract, readDoc } from './docs.ts';
 import { expectPods } from './kubernetes-check.ts';
+import { expectNestService } from './nest-service.ts';
 import {
   cacheApp,
   failoverApp,
@@ -127,6 +128,9 @@ for (const install of ['npm install', 'pnpm add']) {
       await expectBundles(project, pingApp.replaceAll('@switchmaster/', 'switchmaster/'));
   });
 }
+
+await check('npm install: the Nest service', () => expectNestService('npm install', 'ioredis'));
+await check('pnpm add: the Nest service', () => expectNestService('pnpm add', 'node-redis'));
 
 // npm rejects a peer dependency conflict, where pnpm only warns. The checks above use the latest versions.
 for (const [label, page, dependencies] of [

@@ -1,0 +1,2 @@
+// For node-redis, export './node-redis.module.js' instead.
+export * from './ioredis.module.js';

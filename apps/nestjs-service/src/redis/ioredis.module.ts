@@ -1,0 +1,74 @@
+import { BullModule } from '@nestjs/bullmq';
+import { CacheModule } from '@nestjs/cache-manager';
+import { Logger, Module } from '@nestjs/common';
+import { ConfigService } from '@nestjs/config';
+import { ThrottlerModule } from '@nestjs/throttler';
+import { register } from '@prometheus-io/client';
+import { createStore } from '@switchmaster/cache-manager';
+import { optionsFromEnv, type Resolver } from '@switchmaster/core';
+import { getRedisToken, getResolverToken, SwitchmasterModule } from '@switchmaster/nestjs';
+import { ioredis } from '@switchmaster/nestjs/ioredis';
+import { registerMetrics } from '@switchmaster/telemetry/prometheus';
+import type { Redis } from 'ioredis';
+import { RateLimitStorage } from './rate-limit.storage.js';
+
+export type { Redis };
+
+// The default client runs your own commands, and adds jobs. It acknowledges a write once a replica has it.
+const connection = SwitchmasterModule.forRootAsync({
+  inject: [ConfigService],
+  useFactory: (config: ConfigService) => ({
+    ...optionsFromEnv(),
+    client: ioredis({ durable: true, commandTimeout: Number(config.get('COMMAND_TIMEOUT_MS', 15_000)) }),
+  }),
+});
+
+const clients = SwitchmasterModule.forFeature({
+  // BullMQ's worker and socket.io expect clients that resend their commands, and have no timeout.
+  resending: ioredis({ durable: true, maxRetriesPerRequest: null }),
+  subscriber: ioredis({ maxRetriesPerRequest: null }),
+  // The store has its own timeouts, and its client must not resend a write that it has given up on.
+  cache: ioredis({ autoResendUnfulfilledCommands: false }),
+});
+
+// This client fails quickly. Its own connection keeps those failures out of the metrics, where they would fire an alert.
+const limiterConnection = SwitchmasterModule.forRootAsync({
+  connectionName: 'limiter',
+  useFactory: () => ({
+    ...optionsFromEnv(),
+    client: ioredis({ enableOfflineQueue: false, commandTimeout: 250 }),
+    logger: false,
+  }),
+});
+
+@Module({
+  imports: [
+    connection,
+    limiterConnection,
+    clients,
+    CacheModule.registerAsync({
+      isGlobal: true,
+      imports: [clients],
+      inject: [getRedisToken({ client: 'cache' }), getResolverToken()],
+      useFactory: (client: Redis, resolver: Resolver) => {
+        const store = createStore({ client, resolver, namespace: 'shop' });
+        store.on('error', (error: Error) => Logger.warn(error.message, 'Cache'));
+        registerMetrics(resolver, register, { caches: { shop: store } });
+        return { stores: [store], ttl: 60_000 };
+      },
+    }),
+    BullModule.forRootAsync({
+      imports: [clients],
+      inject: [getRedisToken({ client: 'resending' })],
+      useFactory: (client: Redis) => ({ connection: client }),
+    }),
+    ThrottlerModule.forRootAsync({
+      inject: [getRedisToken('limiter')],
+      useFactory: (client: Redis) => ({
+        throttlers: [{ ttl: 60_000, limit: 100 }],
+        storage: new RateLimitStorage((script, key, args) => client.eval(script, 1, key, ...args)),
+      }),
+    }),
+  ],
+})
+export class RedisModule {}

@@ -1,0 +1,80 @@
+import { BullModule } from '@nestjs/bullmq';
+import { CacheModule } from '@nestjs/cache-manager';
+import { Logger, Module } from '@nestjs/common';
+import { ConfigService } from '@nestjs/config';
+import { ThrottlerModule } from '@nestjs/throttler';
+import { register } from '@prometheus-io/client';
+import { createStore } from '@switchmaster/cache-manager';
+import { optionsFromEnv, type Resolver } from '@switchmaster/core';
+import { getRedisToken, getResolverToken, SwitchmasterModule } from '@switchmaster/nestjs';
+import { nodeRedis } from '@switchmaster/nestjs/node-redis';
+import { registerMetrics } from '@switchmaster/telemetry/prometheus';
+import type { RedisClientType as Redis } from 'redis';
+import { RateLimitStorage } from './rate-limit.storage.js';
+
+export type { Redis };
+
+// The default client runs your own commands, and adds jobs. It acknowledges a write once a replica has it.
+const connection = SwitchmasterModule.forRootAsync({
+  inject: [ConfigService],
+  useFactory: (config: ConfigService) => ({
+    ...optionsFromEnv(),
+    client: nodeRedis({
+      durable: true,
+      commandOptions: { timeout: Number(config.get('COMMAND_TIMEOUT_MS', 15_000)) },
+    }),
+  }),
+});
+
+const clients = SwitchmasterModule.forFeature({
+  // BullMQ's worker and socket.io expect clients that resend their commands, and have no timeout.
+  resending: nodeRedis({ durable: true, repeat: true, commandOptions: { timeout: 0 } }),
+  subscriber: nodeRedis({ repeat: true, commandOptions: { timeout: 0 } }),
+  // The store has its own timeouts, and its client must not resend a write that it has given up on.
+  cache: nodeRedis(),
+});
+
+// This client fails quickly. Its own connection keeps those failures out of the metrics, where they would fire an alert.
+const limiterConnection = SwitchmasterModule.forRootAsync({
+  connectionName: 'limiter',
+  useFactory: () => ({
+    ...optionsFromEnv(),
+    // Without `rejectInFlight`, the timeout does not apply to a command that was sent to a hung master.
+    client: nodeRedis({ disableOfflineQueue: true, commandOptions: { timeout: 250, rejectInFlight: true } }),
+    logger: false,
+  }),
+});
+
+@Module({
+  imports: [
+    connection,
+    limiterConnection,
+    clients,
+    CacheModule.registerAsync({
+      isGlobal: true,
+      imports: [clients],
+      inject: [getRedisToken({ client: 'cache' }), getResolverToken()],
+      useFactory: (client: Redis, resolver: Resolver) => {
+        const store = createStore({ client, resolver, namespace: 'shop' });
+        store.on('error', (error: Error) => Logger.warn(error.message, 'Cache'));
+        registerMetrics(resolver, register, { caches: { shop: store } });
+        return { stores: [store], ttl: 60_000 };
+      },
+    }),
+    BullModule.forRootAsync({
+      imports: [clients],
+      inject: [getRedisToken({ client: 'resending' })],
+      useFactory: (client: Redis) => ({ connection: client }),
+    }),
+    ThrottlerModule.forRootAsync({
+      inject: [getRedisToken('limiter')],
+      useFactory: (client: Redis) => ({
+        throttlers: [{ ttl: 60_000, limit: 100 }],
+        storage: new RateLimitStorage((script, key, args) =>
+          client.eval(script, { keys: [key], arguments: args }),
+        ),
+      }),
+    }),
+  ],
+})
+export class RedisModule {}

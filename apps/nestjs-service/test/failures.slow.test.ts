@@ -1,0 +1,151 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { getRedisToken } from '@switchmaster/nestjs';
+import { eventually, until, Writer, type Cluster } from '@switchmaster/testing';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { OrdersProcessor } from '../src/orders/orders.processor.js';
+import { OrdersService } from '../src/orders/orders.service.js';
+import { PricesController } from '../src/prices/prices.controller.js';
+import { setVariables, startServers } from './servers.js';
+import { libraries, startService, type Service } from './service.js';
+
+const faults = {
+  'planned failover': (cluster: Cluster) => cluster.failover(),
+  crash: async (cluster: Cluster) => cluster.kill(await cluster.master()),
+  hang: async (cluster: Cluster) => cluster.freeze(await cluster.master()),
+};
+
+/** Sentinel does not replace the master while such a test runs. */
+const withoutFailover = { replicas: 1, sentinels: 1, downAfterMs: 120_000 };
+
+async function untilLimited(service: Service): Promise<void> {
+  await until(async () => (await service.get('/prices/tea')).status === 429, {
+    intervalMs: 1,
+    timeoutMs: 30_000,
+  });
+}
+
+describe.each(libraries)('with %s', (library) => {
+  test.each(Object.entries(faults))(
+    'a %s loses no order, and every order is shipped',
+    async (_, inject) => {
+      const cluster = await startServers({ sentinels: 1, downAfterMs: 2000 });
+      const { app, queue } = await startService(library);
+      const orders = app.get(OrdersService);
+      let placed = 0;
+      const writer = new Writer({ set: () => orders.place({ id: ++placed, item: 'tea' }), perSecond: 20 });
+      onTestFinished(() => writer.stop());
+      writer.start();
+      await until(() => writer.acked > 10);
+
+      const old = await cluster.master();
+      await inject(cluster);
+      await cluster.masterAfter(old);
+      const { acked } = writer;
+      await until(() => writer.acked > acked + 10, { timeoutMs: 30_000 });
+      await writer.stop();
+
+      expect(writer.acked).toBe(placed);
+      for (let id = 1; id <= placed; id++) expect(await orders.find(id)).toEqual({ id, item: 'tea' });
+      // If a crash loses the reply that fetches a job, BullMQ takes a minute to detect that the job has stalled.
+      await eventually(async () => expect(await queue.getCompletedCount()).toBe(placed), {
+        timeoutMs: 100_000,
+      });
+    },
+    150_000,
+  );
+
+  test('the limiter lets requests pass while Redis cannot count, fires no alert, and keeps its count', async () => {
+    const cluster = await startServers({ ...withoutFailover, replicas: 2 });
+    const service = await startService(library);
+    const status = async () => (await service.get('/prices/tea')).status;
+    const master = await cluster.master();
+    await untilLimited(service);
+
+    await cluster.freeze(master);
+    expect(await status()).toBe(200);
+    await cluster.thaw(master);
+    await eventually(async () => expect(await status()).toBe(429));
+
+    await master.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+    expect(await status()).toBe(200);
+    await master.command('CLIENT', 'UNPAUSE');
+    await eventually(async () => expect(await status()).toBe(429));
+    const metrics = await (await service.get('/metrics')).text();
+    expect(metrics).toMatch(/^switchmaster_rejected_commands_total.*IN_DOUBT"\} 0$/m);
+
+    await cluster.kill(master);
+    for (let i = 0; i < 3; i++) expect(await status()).toBe(200);
+    expect((await service.get('/metrics')).status).toBe(200);
+    expect((await service.get('/ready')).status).toBe(503);
+
+    await cluster.sentinelCommand(0, 'SENTINEL', 'SET', cluster.name, 'down-after-milliseconds', 2000);
+    await cluster.masterAfter(master);
+    await eventually(async () => expect(await status()).toBe(429), { intervalMs: 250 });
+  });
+
+  test('in an outage, an order times out, nothing is printed, and a retry adds one job', async () => {
+    const printed = vi.spyOn(console, 'error').mockReturnValue();
+    onTestFinished(() => printed.mockRestore());
+    const cluster = await startServers(withoutFailover);
+    setVariables({ COMMAND_TIMEOUT_MS: '1000' });
+    const { app, queue, ...service } = await startService(library);
+    const { worker } = app.get(OrdersProcessor);
+    expect(worker.opts.connection).toBe(app.get(getRedisToken({ client: 'resending' })));
+    await worker.waitUntilReady();
+    const master = await cluster.master();
+
+    await cluster.kill(master);
+    await eventually(async () => expect((await service.get('/ready')).status).toBe(503));
+    await expect(queue.add('ship', { id: 1, item: 'tea' }, { jobId: 'order-1' })).rejects.toThrow(
+      'timed out',
+    );
+    expect((await service.put('/orders/1', { item: 'tea' })).status).toBe(500);
+
+    await cluster.restart(master);
+    await until(async () => (await service.put('/orders/1', { item: 'tea' })).ok, { timeoutMs: 30_000 });
+    await eventually(async () => expect(await queue.getCompletedCount()).toBe(1), { timeoutMs: 20_000 });
+    expect(printed).not.toHaveBeenCalled();
+  });
+
+  test('the service starts without Redis, serves prices, and ships orders once Redis is there', async () => {
+    const cluster = await startServers(withoutFailover);
+    const master = await cluster.master();
+    await cluster.kill(master);
+    const service = await startService(library);
+    expect(await (await service.get('/prices/tea')).json()).toEqual({ item: 'tea', price: 3 });
+
+    await cluster.restart(master);
+    await until(async () => (await service.put('/orders/1', { item: 'tea' })).ok, { timeoutMs: 30_000 });
+    await eventually(async () => expect(await service.queue.getCompletedCount()).toBe(1), {
+      timeoutMs: 20_000,
+    });
+  });
+
+  test('the service closes although Redis was never there', async () => {
+    // socket.io's adapter does not handle the rejection of its subscriptions.
+    const ignore = () => {};
+    process.on('unhandledRejection', ignore);
+    onTestFinished(() => void process.off('unhandledRejection', ignore));
+    const cluster = await startServers(withoutFailover);
+    await cluster.stopSentinel(0);
+    const { app } = await startService(library);
+
+    const closed = app.close().then(() => 'closed');
+    expect(await Promise.race([closed, sleep(30_000, 'still open', { ref: false })])).toBe('closed');
+  });
+
+  test('in an outage, a request in cache.set() does not delay the shutdown for its 60 s', async () => {
+    const cluster = await startServers(withoutFailover);
+    const { app, ...service } = await startService(library);
+    await service.put('/prices/tea', { price: 4 });
+    await cluster.kill(await cluster.master());
+    const request = service.put('/prices/tea', { price: 5 });
+    const prices = app.get(PricesController);
+    await until(async () => (await prices.find('tea')).price === 5);
+
+    const closed = app.close().then(() => 'closed');
+    expect(await Promise.race([request, sleep(5000, 'still waiting')])).toBe('still waiting');
+    expect(await Promise.race([closed, sleep(25_000, 'still open', { ref: false })])).toBe('closed');
+    expect((await request).status).toBe(200);
+  });
+});
