@@ -211,9 +211,12 @@ test('on a small phone, a tap on a fault brings the result into view', async () 
   onTestFinished(() => page.close());
   await page.locator('[data-fault=stop-sentinel][aria-disabled=false]').tap();
   await page.getByText('Clients keep writing').waitFor();
-  const { y = -1, height = 0 } = (await page.locator('.headline').boundingBox()) ?? {};
-  expect(y).toBeGreaterThanOrEqual(0);
-  expect(y + height).toBeLessThanOrEqual(viewport.height);
+  // In one step, because the headline is replaced when the card changes.
+  const { top, bottom } = await page.evaluate<{ top: number; bottom: number }>(
+    `document.querySelector('.headline').getBoundingClientRect().toJSON()`,
+  );
+  expect(top).toBeGreaterThanOrEqual(0);
+  expect(bottom).toBeLessThanOrEqual(viewport.height);
   await dashboard.verdict();
   await dashboard.press('start-sentinel');
   await page.locator('[data-link].connected').nth(2).waitFor({ state: 'attached' });

@@ -17,7 +17,7 @@ const topology = topologyView(byId('topology'));
 const log = logView(byId('log'), byId('pause'));
 const verdict = verdictView(byId('verdict'));
 // On a small screen, the result is out of view below the buttons.
-const faults = faultsView(byId('buttons'), () => verdict.reveal());
+const faults = faultsView(byId('buttons'), () => byId('verdict-title').scrollIntoView({ block: 'nearest' }));
 const phases = phasesView(byId('phases'));
 const plots = plotsView(byId('plots'));
 const lanes = lanesView(byId('lanes'));

@@ -7,7 +7,7 @@ import { describeVerdict } from './verdict-text.ts';
 const headings = ['Lane', 'Lost', 'Failed', 'Hung', 'Downtime'];
 
 /** Shows the result of the last incident. */
-export function verdictView(host: HTMLElement): { render(model: Model): void; reveal(): void } {
+export function verdictView(host: HTMLElement): { render(model: Model): void } {
   // Screen readers announce every redraw of the status, so the running counts are outside it.
   const status = html('div', { role: 'status' });
   const body = html('tbody');
@@ -25,9 +25,6 @@ export function verdictView(host: HTMLElement): { render(model: Model): void; re
       ]);
       redraw(body, rows.flatMap(rowElements));
       results.hidden = rows.length === 0;
-    },
-    reveal() {
-      status.querySelector('.headline')?.scrollIntoView({ block: 'nearest' });
     },
   };
 }
