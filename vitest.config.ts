@@ -34,8 +34,8 @@ const aliasesOfKeyv5 = [
   { find: /^@cacheable\/utils$/, replacement: 'cacheable-utils2' },
 ];
 const units = ['{packages,apps,test}/*/src/**/*.test.ts', 'test/repository/*.test.ts'];
-/** These tests only watch for new members of Node.js or of a peer, so only the daily workflow runs them. */
-const latest = ['packages/*/{src,test}/**/*.latest.test.ts'];
+/** These tests only watch for new members of Node.js, and new members or releases of a peer, so only the daily workflow runs them. */
+const latest = ['packages/*/{src,test}/**/*.latest.test.ts', 'test/repository/*.latest.test.ts'];
 
 function project(
   name: string,
