@@ -10,13 +10,13 @@ const setup = `
 
 const crash = `
   const read = (key, price) => cache.getOrSet(key, async () => price, { tags: ['prices'] });
-  await secondary.ready();
+  await secondary.store.ready();
 
   const master = await cluster.master();
   await cluster.kill(master);
-  await until(() => secondary.state !== 'closed');
+  await until(() => secondary.store.state !== 'closed');
   console.log('in the crash:', await read('tea', 'old'));
-  await until(() => secondary.state === 'closed', { timeoutMs: 60_000 });
+  await until(() => secondary.store.state === 'closed', { timeoutMs: 60_000 });
   await read('coffee', 'old');
   console.log('cached:', await read('coffee', 'new'));
 

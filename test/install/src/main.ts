@@ -28,6 +28,7 @@ import {
   cacheApp,
   failoverApp,
   legacyCacheApp,
+  olderCacheApp,
   pingApp,
   tracedApps,
   unmodifiedApps,
@@ -90,7 +91,7 @@ for (const { adapter, library, code } of unmodifiedApps) {
 
 for (const { adapter, library } of unmodifiedApps) {
   await check(`file tracing with ${adapter}`, async () => {
-    await using project = await TempProject.create([library]);
+    await using project = await TempProject.create([library, 'keyv']);
     const names = ['core', adapter, 'cache-manager'].map((name) => `@switchmaster/${name}`);
     await project.shell(fromTarballs(`npm install ${names.join(' ')}`));
     await expectTraced(project, tracedApps(adapter).map(withClusterAddresses));
@@ -136,7 +137,6 @@ await check('pnpm add: the Nest service', () => expectNestService('pnpm add', 'n
 for (const [label, page, dependencies] of [
   ['Nest 10', 'nestjs', ['@nestjs/common@10', '@nestjs/core@10', 'reflect-metadata', 'rxjs']],
   ['Nest 11', 'nestjs', ['@nestjs/common@11', '@nestjs/core@11', 'reflect-metadata', 'rxjs']],
-  ['cache-manager 6 and Keyv 6', 'cache-manager', ['cache-manager@6', 'keyv@6']],
 ] as const) {
   await check(`supported majors: ${label}`, async () => {
     const guide = guides().find((candidate) => candidate.page === `packages/${page}/README.md`);
@@ -147,8 +147,17 @@ for (const [label, page, dependencies] of [
   });
 }
 
+// Without a `keyv` of its own, the application gets that of its cache-manager.
+for (const dependencies of [['cache-manager@7'], ['cache-manager@6', 'keyv@6']]) {
+  await check(`supported majors: ${dependencies.join(' and ')}`, async () => {
+    await using project = await TempProject.create(dependencies);
+    await project.shell(extract('packages/cache-manager/README.md', /^npm install .*/m));
+    expectLine(await project.runFile('older.mjs', withClusterAddresses(olderCacheApp)), 'cached: first');
+  });
+}
+
 await check('supported majors: cache-manager 5', async () => {
-  await using project = await TempProject.create(['cache-manager@5']);
+  await using project = await TempProject.create(['cache-manager@5', 'keyv']);
   await project.shell(extract('packages/cache-manager/README.md', /^npm install .*/m));
   expectLine(await project.runFile('legacy.mjs', withClusterAddresses(legacyCacheApp)), 'cached: value');
 });
@@ -171,6 +180,9 @@ await check('npm install, without a client: messages name the package to install
   await using project = await TempProject.create();
   const names = ['core', 'ioredis', 'node-redis', 'cache-manager', 'telemetry', 'nestjs'];
   await project.shell(fromTarballs(`npm install ${names.map((name) => `@switchmaster/${name}`).join(' ')}`));
+  const load = `node -e "import('@switchmaster/cache-manager').catch((error) => console.log(error.message))"`;
+  expectLine(await project.shell(load), "Cannot find package 'keyv'");
+  await project.shell('npm install keyv');
   const output = await project.runFile('missing.mjs', withClusterAddresses(missingPeersApp));
   for (const name of ['ioredis', '@switchmaster/node-redis redis']) expectLine(output, `npm install ${name}`);
   for (const name of ['redis', '@opentelemetry/api', '@nestjs/terminus', '@nestjs/microservices'])

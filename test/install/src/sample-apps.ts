@@ -112,6 +112,21 @@ export const missingPeersApp = `
   await warned;
   process.exit();
 `;
+
+/** In cache-manager 6 and 7, the TTL 0 means no expiry. */
+export const olderCacheApp = `
+  import { createStore } from '@switchmaster/cache-manager';
+  import { createCache } from 'cache-manager';
+
+  const keyv = createStore({ resolver: { name: 'mymaster', sentinels: ['s1:26379'] } });
+  const cache = createCache({ stores: [keyv], ttl: 0 });
+  await keyv.store.ready();
+  await cache.del('key');
+  await cache.wrap('key', () => 'first');
+  console.log('cached:', await cache.wrap('key', () => 'second'));
+  await cache.disconnect();
+`;
+
 export const legacyCacheApp = `
   import { createLegacyStore } from '@switchmaster/cache-manager';
   import { caching } from 'cache-manager';
