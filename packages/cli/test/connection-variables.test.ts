@@ -34,7 +34,6 @@ it.each<Variables>([
   { REDIS_TLS: '1', REDIS_HOST: 'r1' },
   { REDIS_TLS: '1', REDIS_SENTINELS: 's9' },
   { REDIS_SENTINEL_TLS: '1' },
-  { REDIS_USERNAME: 'app', REDIS_PASSWORD: 'a', REDIS_SENTINEL_PASSWORD: 'b' },
 ])('beside SWITCHMASTER_SENTINEL, %j has the same effect as in optionsFromEnv()', async (more) => {
   const env = { ...own, ...more };
   const expected = optionsFromEnv(env);
@@ -44,9 +43,18 @@ it.each<Variables>([
   }
 });
 
-it('REDIS_* variables complete the address and the name in SWITCHMASTER_SENTINEL', async () => {
-  const env = { SWITCHMASTER_SENTINEL: 's1', REDIS_SENTINEL_PORT: '5000', REDIS_MASTER_NAME: 'shop' };
-  expect(await read(env)).toMatchObject({ name: 'shop', sentinels: ['s1:5000'] });
+it("the application's REDIS_* variables change neither the operator's address nor the login", async () => {
+  const application = {
+    REDIS_USERNAME: 'app',
+    REDIS_PASSWORD: 'a',
+    REDIS_USER: 'app',
+    REDIS_MASTER_NAME: 'shop',
+  };
+  const service = { REDIS_SENTINEL_PORT: 'tcp://10.0.0.1:6379' };
+  for (const flags of [[], ['-a', 'admin']]) {
+    const { name, sentinels, node, sentinel } = await read({ ...own, ...application, ...service }, flags);
+    expect(await read(own, flags)).toMatchObject({ name, sentinels, node, sentinel });
+  }
 });
 
 it.each<Variables>([
@@ -60,6 +68,7 @@ it.each<Variables>([
 });
 
 it.each<[Variables, string[]]>([
+  [{}, []],
   [{ REDIS_HOST: 'r1' }, []],
   [{ REDIS_URL: 'rediss://app:b@r1' }, []],
   [{ REDIS_SENTINELS: 's9' }, []],

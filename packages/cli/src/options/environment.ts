@@ -15,8 +15,7 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 /** Reads the `SWITCHMASTER_*` variables, which are named after the flags: `SWITCHMASTER_NODE_CA` for `--node-ca`. */
 export function settingsFromEnvironment(env: Environment): Settings & { readonly config?: string } {
   const config = env['SWITCHMASTER_CONFIG']?.trim();
-  // `REDIS_SENTINEL_PORT` is the default port of `SWITCHMASTER_SENTINEL` too.
-  return { ...readVariables(env, /^SWITCHMASTER_|^REDIS_SENTINEL_PORT$/), ...(config && { config }) };
+  return { ...readVariables(env, /^SWITCHMASTER_/), ...(config && { config }) };
 }
 
 /** Refuses the variables that ask for TLS or credentials that `settings` lack, and returns the warnings about others. */

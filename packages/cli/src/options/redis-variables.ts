@@ -3,14 +3,7 @@
 import { envVarNamesFor, foreignVariablesIn } from '@switchmaster/core/internal/cli';
 import { misspelledVariables, ownVariables, readVariables, type Environment } from './environment.ts';
 import { dropConflicts, namesServersOf } from './precedence.ts';
-import {
-  hasAddress,
-  mergeSettings,
-  usesTls,
-  type Kind,
-  type ServerSettings,
-  type Settings,
-} from './settings.ts';
+import { mergeSettings, usesTls, type Kind, type ServerSettings, type Settings } from './settings.ts';
 
 /** The sources that take precedence over the `REDIS_*` variables. */
 type Overrides = Readonly<Record<'file' | 'own' | 'flags', Settings>>;
@@ -21,27 +14,21 @@ interface RedisVariables {
   readonly env: Environment;
 }
 
-/** As in `optionsFromEnv()`, they apply to the servers that the environment names, also in a `SWITCHMASTER_*` variable. */
+/** They apply to the sentinels that they name. Beside an address in a `SWITCHMASTER_*` variable, they can only turn TLS on. */
 export function redisVariablesFor({ file, own, flags }: Overrides, env: Environment): RedisVariables {
   const overrides = mergeSettings([file, own, flags]);
   const redis = readVariables(env, /^REDIS_/);
-  const isSameAddress = namesServersOf(redis, overrides);
-  const usesOwnAddress = namesServersOf(own, overrides);
-  if (usesOwnAddress ? isSameAddress || !hasAddress(redis) : isSameAddress && namesSentinels(redis))
+  if (namesSentinels(redis) && namesServersOf(redis, overrides))
     return { settings: keepTlsOf(mergeSettings([file, flags]), dropConflicts(overrides, redis)), env };
-  return usesOwnAddress ? onlyTlsSwitches(redis, env) : { settings: {}, env: misspelledVariables(env) };
-}
-
-/** Whether the `REDIS_*` variables name sentinels, as opposed to a standalone node or nothing. */
-export function hasRedisSentinels(env: Environment): boolean {
-  return namesSentinels(readVariables(env, /^REDIS_/));
+  if (namesServersOf(own, overrides)) return onlyTlsSwitches(redis, env);
+  return { settings: {}, env: misspelledVariables(env) };
 }
 
 function namesSentinels({ url = '', sentinels }: Settings): boolean {
   return sentinels !== undefined || /sentinel:/i.test(url);
 }
 
-/** The credentials are those of other servers. TLS still applies, because `optionsFromEnv()` would use it for ours. */
+/** The credentials may be those of another user or other servers. TLS still applies, because `optionsFromEnv()` would use it for ours. */
 function onlyTlsSwitches({ node, sentinel }: Settings, env: Environment): RedisVariables {
   const foreign = foreignVariablesIn(env).filter(({ topic }) => topic === 'tls' || topic === 'scheme');
   const names = [...envVarNamesFor('sentinel.tls'), ...foreign.map(({ name }) => name)];

@@ -17,10 +17,6 @@ export interface Settings extends Partial<Omit<DeploymentEnvironment, 'sentinels
   readonly ownPort?: string;
 }
 
-export function hasAddress({ url, sentinels }: Settings): boolean {
-  return (url ?? sentinels) !== undefined;
-}
-
 export function usesTls(server: ServerSettings = {}): boolean {
   return server.tls ?? parseSetting.tlsTexts.some((key) => server[key] !== undefined);
 }

@@ -4,8 +4,7 @@ import { createServers, envVarNamesFor, foreignVariablesIn } from '@switchmaster
 import { createProxy, type Proxy, type ProxyOptions } from '@switchmaster/proxy';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { addConnectionOptions, readConnectionOptions } from '../../options/connection.ts';
-import { ownVariables, type Environment } from '../../options/environment.ts';
-import { hasRedisSentinels } from '../../options/redis-variables.ts';
+import type { Environment } from '../../options/environment.ts';
 import type { Context } from '../../terminal/context.ts';
 import { UsageError } from '../../terminal/errors.ts';
 import { createOutput } from '../../terminal/output.ts';
@@ -103,9 +102,7 @@ export function registerProxy(program: Command, context: Context): void {
 }
 
 /** The clients of a proxy start in database 0, and would overwrite the keys there. */
-function refuseDatabase(variables: Environment): void {
-  // Unless it stands beside sentinels, `REDIS_DB` is meant for those clients.
-  const env = hasRedisSentinels(variables) ? variables : ownVariables(variables);
+function refuseDatabase(env: Environment): void {
   const own = envVarNamesFor('database').map((name) => ({ name, text: env[name] }));
   const foreign = foreignVariablesIn(env).filter(({ topic }) => topic === 'db');
   const name = [...own, ...foreign].find(({ text }) => Number(text) > 0)?.name;

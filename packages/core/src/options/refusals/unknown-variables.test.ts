@@ -50,6 +50,14 @@ it.each(['SWITCHMASTER', ...prefixed('PROXY SENTINEL NODE TLS AUTH_PROXY')])(
   },
 );
 
+it('the variables that Docker sets for a link cause no warning', () => {
+  const copied = { SWITCHMASTER_PROXY_ENV_REDISCLI_AUTH: 'a', SWITCHMASTER_PROXY_ENV_NODE_VERSION: '26' };
+  expect(warningsOf(() => read({ ...copied, SWITCHMASTER_PROXY_NAME: '/app/switchmaster-proxy' }))).toEqual(
+    [],
+  );
+  expect(() => read(copied)).toThrow('SWITCHMASTER_PROXY_ENV_REDISCLI_AUTH cannot be applied');
+});
+
 it('the error for a missing address names the unknown variables', () => {
   expect(() => optionsFromEnv({ SWITCHMASTER_HOST: 's1' })).toThrow('does not read SWITCHMASTER_HOST.');
 });

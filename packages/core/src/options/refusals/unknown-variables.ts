@@ -13,7 +13,7 @@ const passwordOrTlsWord =
 export function unknownVariablesIn(env: Environment): string[] {
   return variablesIn(env)
     .filter(([name]) => name.startsWith('SWITCHMASTER_') && !isOwnVariable(name) && !readElsewhere.test(name))
-    .filter(([name, text]) => !isServiceVariable(name, text))
+    .filter(([name, text]) => !isServiceVariable(name, text) && !isLinkVariable(name, env))
     .map(([name]) => name);
 }
 
@@ -39,4 +39,10 @@ function isServiceVariable(name: string, text: string): boolean {
     /_(SERVICE_(HOST|PORT(_\w+)?)|PORT_\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)$/.test(name) ||
     (name.endsWith('_PORT') && /^(tcp|udp|sctp):\/\//.test(text))
   );
+}
+
+/** A Docker link to a container such as switchmaster-proxy has a `_NAME` that is a path, and copies its variables to `_ENV_*`. */
+function isLinkVariable(name: string, env: Environment): boolean {
+  const alias = /^(\w+?)_(ENV_|NAME$)/.exec(name)?.[1];
+  return alias !== undefined && String(env[`${alias}_NAME`]).startsWith('/');
 }
