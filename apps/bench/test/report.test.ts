@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { cacheCallIds } from '../src/benchmark/cache-calls/measure.ts';
 import { groupsOf } from '../src/benchmark/faults.ts';
 import {
   cacheRows,
@@ -105,6 +106,7 @@ test('the report measures every table that the pages mark', () => {
         clients: [resultOf({ name: 'switchmaster', kind: 'ours' }, [{ run: 1, figures }])],
       })),
       throughput: plan.throughput.map((load) => measured(load.id, load.clients)),
+      'cache-calls': cacheCallIds.map((id) => measured(id, ['switchmaster-cache-manager'])),
       conditions: plan.conditions.map(({ id }) => measured(id, Object.keys(conditionRows))),
       features: [
         measured('durable', Object.keys(durableRows)),

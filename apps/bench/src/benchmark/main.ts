@@ -9,6 +9,7 @@ import { colorsOf } from '../util/terminal.ts';
 import type { Mode } from '../scenario/messages.ts';
 import { scenarioNamed, scenarios } from '../scenario/scenarios.ts';
 import { measureAddBulk } from './add-bulk.ts';
+import { cacheCallMethod, measureCacheCalls } from './cache-calls/measure.ts';
 import { measureCaches } from './cache.ts';
 import { measureDurable } from './durable.ts';
 import { measureFault } from './faults.ts';
@@ -167,6 +168,10 @@ async function measure(plan: Plan, { client, runs, keys, busy, json, report }: O
   if (plan.durable) await record('features', 'durable', measureDurable());
   for (const fault of plan.cacheFaults)
     await record('features', fault.id, measureCaches(fault, clientsNamed(Object.keys(cacheRows))));
+  if (plan.cacheCalls) {
+    const method = { ...cacheCallMethod, rounds: runs ?? cacheCallMethod.rounds };
+    await record('cache-calls', 'cache-calls', measureCacheCalls(method));
+  }
   if (plan.service || plan.throughput.length + plan.loads.length + plan.conditions.length > 0) build();
   if (plan.service) {
     const clients = clientsNamed(client ?? Object.keys(serviceRows));

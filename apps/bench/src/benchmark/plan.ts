@@ -22,6 +22,7 @@ export interface Plan {
   readonly conditions: readonly Condition[];
   /** The faults for the cache stores. */
   readonly cacheFaults: readonly Scenario[];
+  readonly cacheCalls: boolean;
   readonly durable: boolean;
   readonly production: boolean;
   readonly pubSub: boolean;
@@ -126,6 +127,7 @@ export function reportPlan(sections: readonly SectionName[]): Plan {
     loads: [],
     conditions: sections.includes('conditions') ? conditions : [],
     cacheFaults: hasFeatures ? ['failover', 'crash', 'hang'].map(scenarioNamed) : [],
+    cacheCalls: sections.includes('cache-calls'),
     durable: hasFeatures,
     production: sections.includes('production'),
     pubSub: sections.includes('pubsub'),

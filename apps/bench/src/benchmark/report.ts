@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { formatMs, formatCount } from '../util/numbers.ts';
+import { cacheCallIds, cacheCallTable } from './cache-calls/measure.ts';
 import { conditions } from './conditions.ts';
 import {
   cacheRows,
@@ -89,6 +90,7 @@ export function tablesOf(results: Results, page: string = ''): Record<string, st
     guard: from(['guarded-crash:30000'], (crash) => table(guardRows, { crash: impact(crash) })),
     durable: from(['durable'], (crashes) => table(durableRows, counts(crashes))),
     partition: from(['minority'], (partition) => table(partitionRows, counts(partition))),
+    cacheCalls: from(cacheCallIds, (...sizes) => markdown(...cacheCallTable(sizes))),
     cache: from(['cache-failover', 'cache-crash', 'cache-hang'], (...faults) =>
       table(cacheRows, byFault(faults, cacheImpact)),
     ),

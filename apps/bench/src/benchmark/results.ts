@@ -17,6 +17,7 @@ export const sectionNames = [
   'features',
   'service',
   'throughput',
+  'cache-calls',
   'conditions',
   'latency',
   'resources',
