@@ -158,6 +158,6 @@ test.each(['crash', 'hang'] as const)('each client does in a %s what the guide s
   }
   await eventually(async () => {
     for (const write of [...first(crypto.randomUUID()), ...second(crypto.randomUUID())])
-      expect(await outcomeOf(write, master), write.key).toBe('runs once');
+      expect([write.key, await outcomeOf(write, master)]).toEqual([write.key, 'runs once']);
   });
 });

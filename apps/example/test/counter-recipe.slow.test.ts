@@ -5,7 +5,6 @@ import { expect, test, vi } from 'vitest';
 import { type Server, startDocumentedServers, untilReplicated } from './documented-servers.ts';
 import { libraries, type Library, loadRecipe } from './recipes.ts';
 
-const onEachLibrary = test.each(clientsForLevel(libraries));
 const wait = { timeoutMs: 30_000, intervalMs: 5 };
 
 interface Recipe {
@@ -28,7 +27,7 @@ async function scriptRuns(node: Server): Promise<number> {
   return Number(/cmdstat_eval:calls=(\d+)/.exec(stats)?.[1] ?? 0);
 }
 
-onEachLibrary(
+test.each(clientsForLevel(libraries))(
   '%s: the counter loses and repeats nothing through connection resets and a crash',
   async (library) => {
     const { add, redis, master } = await startRecipe(library);
@@ -65,7 +64,7 @@ onEachLibrary(
   120_000,
 );
 
-onEachLibrary(
+test.each(clientsForLevel(libraries))(
   '%s: a retry that finds its first run only on the master waits for a replica, and survives a crash',
   async (library) => {
     const { add, redis, master, replicas } = await startRecipe(library);

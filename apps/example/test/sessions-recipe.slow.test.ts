@@ -6,7 +6,6 @@ import { expect, test, vi } from 'vitest';
 import { type Server, startDocumentedServers, untilReplicated } from './documented-servers.ts';
 import { libraries, type Library, loadRecipe } from './recipes.ts';
 
-const onEachLibrary = test.each(clientsForLevel(libraries));
 const wait = { timeoutMs: 60_000, intervalMs: 20 };
 
 interface Recipe {
@@ -40,7 +39,7 @@ async function visit({ saveCode, useCode, logIn, logOut }: Recipe, user: string)
   return [kept, ended];
 }
 
-onEachLibrary(
+test.each(clientsForLevel(libraries))(
   '%s: logins, logouts and used codes survive a planned failover and a crash',
   async (library) => {
     const recipe = await startRecipe(library);
@@ -94,7 +93,7 @@ onEachLibrary(
   240_000,
 );
 
-onEachLibrary(
+test.each(clientsForLevel(libraries))(
   '%s: a logout and a claim that only the master has are not confirmed, and take effect after its crash',
   async (library) => {
     const { nodes, logIn, logOut, userOf, saveCode, useCode, redis } = await startRecipe(library);
@@ -120,7 +119,7 @@ onEachLibrary(
   120_000,
 );
 
-onEachLibrary(
+test.each(clientsForLevel(libraries))(
   '%s: the retry of a claim that has run succeeds, and no other claim does',
   async (library) => {
     const { nodes, saveCode, useCode } = await startRecipe(library);

@@ -45,8 +45,7 @@ export const sentinelCache: ClientSpec['connect'] = async (deployment) => {
   const { createKeyv, createSentinel } = await import('@keyv/redis');
   const client = createSentinel(sentinelOptions(deployment) as Parameters<typeof createSentinel>[0]);
   client.on('error', () => {});
-  // createKeyv() accepts a sentinel client, although its types do not.
-  const store = createKeyv(client as never, { namespace });
+  const store = createKeyv(client, { namespace });
   // A graceful disconnect would wait for a hung master.
   return { ...(await connected(store)), close: () => client.destroy() };
 };
