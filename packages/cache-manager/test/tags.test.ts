@@ -1,11 +1,12 @@
 import { CacheTags } from '@cacheable/utils';
 import { SwitchmasterError } from '@switchmaster/core';
 import { until } from '@switchmaster/testing';
+import { CacheTags as CacheTags4 } from 'cacheable-utils4';
 import { Redis } from 'ioredis';
 import { Keyv, type KeyvValue } from 'keyv';
 import { describe, expect, it, vi } from 'vitest';
 import { createStore, SwitchmasterStore, type StoreOptions } from '../src/index.ts';
-import { secondCopies } from './keyvs.ts';
+import { isKeyv6, secondCopies } from './keyvs.ts';
 import { autoDisconnect, SingleMaster } from './single-master.ts';
 
 const master = new SingleMaster();
@@ -36,6 +37,20 @@ describe.each<[string, () => StoreOptions, string[]]>([
       expect(await store.get(counter)).toBe(4);
       expect(await master.node.command('PTTL', ...(await master.keys('*:tag:*')))).toBe(-1);
     }));
+
+  it.runIf(isKeyv6)('changes although Cacheable 4 writes a lower random version', () =>
+    master.denying(denied, async () => {
+      const store = autoDisconnect(createStore(master.options(options())));
+      const tags = new CacheTags4({ store });
+      // No random version is higher.
+      const highest = 2 ** 52 + 2 ** 32;
+      await store.set(counter, highest);
+      await tags.setKeyTags('page', ['product']);
+      expect(await tags.isKeyStale('page')).toBe(false);
+      await tags.invalidateTag('product');
+      expect([await store.get(counter), await tags.isKeyStale('page')]).toEqual([highest + 1, true]);
+    }),
+  );
 });
 
 const ttlMs = 600_000;

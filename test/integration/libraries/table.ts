@@ -36,4 +36,5 @@ export const libraries: readonly Library[] = [
   { name: 'cache-manager', load: async () => (await import('./workloads/caches.ts')).cacheManager },
   { name: 'Cacheable 2', load: async () => (await import('./workloads/caches.ts')).cacheable2 },
   { name: 'Cacheable 3', load: async () => (await import('./workloads/caches.ts')).cacheable3 },
+  { name: 'Cacheable 4', load: async () => (await import('./workloads/caches.ts')).cacheable4 },
 ];

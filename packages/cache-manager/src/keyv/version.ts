@@ -39,7 +39,8 @@ interface Keyv5 extends Omit<Keyv, 'hooks'> {
   serializeData(entry: object): Promise<unknown>;
 }
 
-const whichVersion = 'keyv@6 for cache-manager 8 and Cacheable 3, or keyv@5 for their older versions';
+const whichVersion =
+  'keyv@6 for cache-manager 8 and Cacheable 3 or later, or keyv@5 for their older versions';
 
 const as5 = (keyv: Keyv): Keyv5 => keyv as unknown as Keyv5;
 

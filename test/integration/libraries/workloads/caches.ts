@@ -3,6 +3,7 @@ import { createStore, SwitchmasterStore, type StoreOptions } from '@switchmaster
 import { createCache } from 'cache-manager';
 import { Cacheable } from 'cacheable';
 import { Cacheable as Cacheable2 } from 'cacheable2';
+import { Cacheable as Cacheable3 } from 'cacheable3';
 import { Keyv } from 'keyv';
 import KeyvRedis5 from 'keyv-redis5';
 import { Keyv as Keyv5 } from 'keyv5';
@@ -51,9 +52,15 @@ export const cacheable2: Start = (setup) => {
 };
 
 export const cacheable3: Start = (setup) =>
+  useTags(
+    new Cacheable3({ secondary: storeFor(setup), namespace: setup.name, tags: true, ttl: '1h' }),
+    setup,
+  );
+
+export const cacheable4: Start = (setup) =>
   useTags(new Cacheable({ secondary: storeFor(setup), namespace: setup.name, tags: true, ttl: '1h' }), setup);
 
-function useTags(cache: Cacheable | Cacheable2, setup: Setup): Workload {
+function useTags(cache: Cacheable | Cacheable2 | Cacheable3, setup: Setup): Workload {
   cache.on('error', ignore);
   const withTags: Cache = {
     // A copy in memory would hide what Redis has.
