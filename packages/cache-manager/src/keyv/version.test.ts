@@ -33,6 +33,7 @@ it.each(
         ['serialize', 'Keyv 6 has no `serialize`. Set `serialization` instead.'],
         ['deserialize', 'Keyv 6 has no `deserialize`. Set `serialization` instead.'],
         ['throwOnErrors', 'Keyv 6 has no `throwOnErrors`. Set `throwOnEmitError` instead.'],
+        ['useKeyPrefix', 'Keyv 6 has no `useKeyPrefix`. Set the option `keyPrefix` instead.'],
       ]
     : [
         ['serialization', 'Keyv 5 has no `serialization`. Set `serialize` and `deserialize` instead.'],

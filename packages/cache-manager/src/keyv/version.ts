@@ -1,11 +1,11 @@
 // `keyv` is a peer dependency, so its version is the application's. This file has what differs between 5 and 6.
 
 import * as library from 'keyv';
-import type { Keyv } from 'keyv';
+import type { Keyv, KeyvValue } from 'keyv';
 import { SwitchmasterError } from '@switchmaster/core';
 import { warn } from '@switchmaster/core/internal';
 import { installedMajorOf } from './installed-major.ts';
-import { readEntry, writeEntry } from '../layout/keyv-entry.ts';
+import { readEntry, writeEntry, writePlainEntry } from '../layout/keyv-entry.ts';
 import type { StoreOptions } from '../options/options.ts';
 
 /** What the store needs of the application's Keyv. */
@@ -84,12 +84,15 @@ function keyv5(): KeyvVersion {
 }
 
 function keyv6(): KeyvVersion {
+  const encodingErrors = new WeakSet<object>();
+
   class Base extends library.Keyv {
     #namespace: string | undefined;
 
-    constructor(store: object, { namespace }: StoreOptions) {
-      const serialization = { stringify: writeEntry, parse: readEntry };
-      super({ store, namespace: namespace ?? undefined, serialization });
+    constructor(store: object, { namespace, layout }: StoreOptions) {
+      const serialization = { stringify: layout === 'json' ? writePlainEntry : writeEntry, parse: readEntry };
+      // To check the expiry, Keyv's `has()` would read the key, which counts as a miss. `decode()` checks it instead.
+      super({ store, namespace: namespace ?? undefined, serialization, checkExpired: false });
       this.#namespace = namespace ?? undefined;
     }
 
@@ -119,14 +122,35 @@ function keyv6(): KeyvVersion {
 
     /** cache-manager before 7.2.12 passes `raw`. Without it, its `wrap()` would never hit. */
     override get(key: string | string[], options?: { readonly raw: boolean }): never {
-      return (options?.raw ? this.getRaw(key as string) : super.get(key as string)) as never;
+      if (!options?.raw) return super.get(key as string) as never;
+      return (Array.isArray(key) ? this.getManyRaw(key) : this.getRaw(key)) as never;
+    }
+
+    override async decode<Value>(text: unknown): Promise<KeyvValue<Value> | undefined> {
+      const entry = await super.decode<Value>(text);
+      return Date.now() > (entry?.expires ?? Infinity) ? undefined : entry;
+    }
+
+    override async encode<Value>(entry: KeyvValue<Value>): Promise<unknown> {
+      try {
+        return await super.encode(entry);
+      } catch (error) {
+        if (Error.isError(error)) encodingErrors.add(error);
+        throw error;
+      }
+    }
+
+    /** The store never sees a value that cannot be serialized, so the old one stays. Its caller must learn of that. */
+    override emit(event: string | symbol, ...args: unknown[]): boolean {
+      if (event === 'error' && encodingErrors.has(args[0] as object)) throw args[0];
+      return super.emit(event, ...args);
     }
 
     /** With an `error` listener, which cache-manager 8 adds, Keyv's iterator ends after a failure as if it were complete. */
     override async *iterator(): ReturnType<Keyv['iterator']> {
       for await (const [key, text] of this.store.iterator?.() ?? []) {
         const entry = await this.decode(text);
-        if (entry && Date.now() <= (entry.expires ?? Infinity)) yield [key as string, entry.value];
+        if (entry) yield [key as string, entry.value];
       }
     }
   }
@@ -135,6 +159,7 @@ function keyv6(): KeyvVersion {
     serialize: serialization,
     deserialize: serialization,
     throwOnErrors: '`throwOnEmitError`',
+    useKeyPrefix: 'the option `keyPrefix`',
   });
 
   let zeroTtl: number | undefined;
@@ -151,7 +176,8 @@ function keyv6(): KeyvVersion {
     addsPrefix: () => false,
     beforeSet: (keyv, hook) => void keyv.onHook('before:set', hook),
     encode: (keyv, value) => keyv.encode({ value }),
-    decode: (keyv, text) => keyv.decode(text),
+    // The store also needs the expiry of an expired entry.
+    decode: (keyv, text) => (keyv instanceof Base ? library.Keyv.prototype : keyv).decode.call(keyv, text),
   };
 }
 

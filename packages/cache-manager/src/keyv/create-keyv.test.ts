@@ -1,0 +1,61 @@
+// The result of createStore() behaves the same on Keyv 5 and 6.
+
+import { expect, it, vi } from 'vitest';
+import { ScriptedClient } from '../../test/scripted-store.ts';
+import { autoDisconnect } from '../../test/single-master.ts';
+import { Misses } from '../entries/misses.ts';
+import { createStore, type StoreOptions } from '../index.ts';
+
+function open(options: StoreOptions = {}): [ReturnType<typeof createStore>, ScriptedClient] {
+  const client = new ScriptedClient();
+  const keyv = autoDisconnect(createStore({ client, ...options }));
+  // cache-manager 8 adds such a listener, with which Keyv 6 would hide every failure.
+  keyv.on('error', () => {});
+  return [keyv, client];
+}
+
+it('has() is no miss, so a later set() waits for Redis', async () => {
+  using missed = vi.spyOn(Misses.prototype, 'add');
+  const [keyv] = open();
+  expect([await keyv.has('a'), await keyv.hasMany(['b'])]).toEqual([false, [false]]);
+  await keyv.get('c');
+  expect(missed.mock.calls).toEqual([['cache::c']]);
+});
+
+it('an expired entry misses, even if Redis still has it', async () => {
+  const [keyv, client] = open();
+  const reads = [
+    (): unknown => keyv.get('a'),
+    (): unknown => keyv.getRaw('a'),
+    async (): Promise<unknown> => (await keyv.getMany(['a']))[0],
+  ];
+  for (const read of reads) {
+    client.data.set('cache::a', '{"value":"old","expires":1}');
+    expect(await read()).toBeUndefined();
+  }
+});
+
+const circular: Record<string, unknown> = {};
+circular['self'] = circular;
+
+it.each<[string, unknown, StoreOptions]>([
+  ['a circular value', circular, {}],
+  ["a BigInt in the layout 'json'", 1n, { layout: 'json' }],
+])('a write of %s rejects, because the old value stays', async (_, value, options) => {
+  const [keyv] = open(options);
+  await expect(keyv.set('a', value)).rejects.toThrow(/call stack|BigInt/);
+});
+
+it("the layout 'json' stores what JSON.stringify() returns", async () => {
+  const [keyv, client] = open({ layout: 'json' });
+  const value = { bytes: new Uint8Array([1]), buffer: Buffer.from('a'), text: ':bigint:1' };
+  await keyv.set('a', value);
+  expect(client.data.get('a')).toBe(JSON.stringify(value));
+});
+
+it('get() takes `raw` with several keys too', async () => {
+  const [keyv] = open();
+  await keyv.set('a', 1);
+  const older = keyv as unknown as { get(keys: string[], options: object): Promise<unknown> };
+  expect(await older.get(['a'], { raw: true })).toEqual([{ value: 1 }]);
+});
