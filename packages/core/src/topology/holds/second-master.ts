@@ -61,7 +61,7 @@ export function isReplaced(topology: Topology, successor: ReportedMaster | undef
   // Hold only if the new master has failed its role check. Normally the check passes, and clients move within one round
   // trip.
   const role = topology.roles.get(addressKey(successor.address));
-  if (role?.kind === 'unreachable' && isPlaceholder(successor)) return false;
+  if (role?.kind === 'unreachable' && isPlaceholder(topology, successor)) return false;
   return (role !== undefined && role.kind !== 'master') || topology.hold !== undefined;
 }
 
@@ -69,8 +69,11 @@ export function isReplaced(topology: Topology, successor: ReportedMaster | undef
  * Some Kubernetes operators start sentinels with such a master, and correct it later. The config epoch alone is no proof:
  * it is also 0 after `SENTINEL MONITOR`, and for a user who may not run `SENTINEL MASTER`.
  */
-function isPlaceholder({ address: { host }, configEpoch }: ReportedMaster): boolean {
-  return configEpoch === 0 && (host === '0.0.0.0' || host === '127.0.0.1');
+function isPlaceholder(topology: Topology, named: ReportedMaster): boolean {
+  const { host } = named.address;
+  // A former master is a real node, whatever its address.
+  if (isHandedOver(topology, named)) return false;
+  return named.configEpoch === 0 && (host === '0.0.0.0' || host === '127.0.0.1');
 }
 
 /**
