@@ -7,7 +7,7 @@ import { takeValues } from './write-workload.ts';
 /** The store's namespace in the quotes module, and its separator. */
 const keyPrefix = 'quotes::';
 /** Verification may have to wait for longer than any TTL. */
-const noExpiry = 0;
+const noExpiry = Infinity;
 
 /** Stores new keys in the cache, as an application stores one-time codes, and verifies them on the master. */
 export class CacheSets {
