@@ -52,7 +52,7 @@ test.each<Partial<Snapshot> & { text: string }>([
     text: 'Failover: not possible No replica.',
   },
   {
-    verdict: final({ crashedAt: 100 }),
+    verdict: final({ crashTimes: [100] }),
     lanes: [laneState({}, { lost: 1, lostAt: { first: 95, last: 95 } })],
     text: 'the new master lacks the last writes of ioredis with switchmaster.',
   },

@@ -1,4 +1,4 @@
-import { staleMasterSince, targetsMaster } from '../src/account/incident.ts';
+import { includes, staleMasterSince, targetsMaster } from '../src/account/incident.ts';
 import { hasMajority } from '../src/cluster/fault-plan.ts';
 import {
   type Cause,
@@ -154,14 +154,17 @@ function notesOn({ faults, moves, refusal }: Incident, { topology, verdict }: Mo
  * long after its write, so the time of the write decides.
  */
 function explain(incident: Incident, master: string, lanes: readonly ResultLane[]): string[] {
-  const { crashedAt = Infinity } = incident;
+  const { crashTimes = [], faults } = incident;
   const returnedAt = staleMasterSince(incident, master) ?? Infinity;
   const namesOf = (isAffected: (lane: ResultLane) => boolean | undefined): string =>
     list.format(lanes.filter(isAffected).map(nameOf));
   const inCrash = namesOf(
-    ({ totals: { lostAt } }) => lostAt && Math.abs(lostAt.first - crashedAt) < replicationMs,
+    ({ totals: { lostAt } }) =>
+      lostAt && crashTimes.some((at) => Math.abs(lostAt.first - at) < replicationMs),
   );
-  const afterReturn = namesOf(({ totals: { lostAt } }) => lostAt && lostAt.last >= returnedAt);
+  // The losses of a planned failover continue for seconds, so they may outlast the return.
+  const decisive = includes(faults, 'failover') ? 'first' : 'last';
+  const afterReturn = namesOf(({ totals: { lostAt } }) => lostAt && lostAt[decisive] >= returnedAt);
   const waiting = namesOf(({ totals, isStopped }) => totals.hung > 0 && !isStopped);
   return [
     inCrash &&

@@ -92,6 +92,18 @@ test.each<{ title: string; steps: readonly Step[]; rows: readonly string[]; tabl
     table: '0 0 2,000 32,000 ms',
   },
   {
+    title: 'was switched off and on again, and then lost writes',
+    steps: [
+      ...partitioned,
+      lanes(off),
+      ...inject('heal'),
+      lanes({ runningSince: 20_000 }, lostAfterRepair),
+      ...result,
+    ],
+    rows: oursOnly,
+    table: '3,014 – – –',
+  },
+  {
     title: 'was switched off between the repair and its result',
     steps: [...partitioned, ...inject('heal', unsettled('b')), lanes(off), ...result],
     rows: oursOnly,
@@ -196,6 +208,17 @@ test.each<{ title: string; steps: readonly Step[]; headline: string; details: st
     details: 'so the new master lacks the last writes of ioredis with switchmaster.',
   },
   {
+    title: 'a loss in a second crash',
+    steps: [
+      faultReport('freeze', 'begun', -5000),
+      faultReport('freeze', 'done', -5000),
+      ...crash('kill', { state: 'dead' }),
+      { lanes: [laneState({}, lostInCrash)] },
+    ],
+    headline: 'Kill the master: 1 of 1 switchmaster lanes lost writes.',
+    details: 'so the new master lacks the last writes of ioredis with switchmaster.',
+  },
+  {
     title: 'a loss in a switchmaster lane that is left out',
     steps: [...failover, { lanes: [laneState(off, { lost: 1 })] }, ...result],
     headline: 'Planned failover: 1 of 1 switchmaster lanes lost writes.',
@@ -224,6 +247,16 @@ test.each<{ title: string; steps: readonly Step[] }>([
   {
     title: 'the losses of a planned failover, when they are found after the end of a partition',
     steps: [...failoverInPartition, ...healedAfterFailover],
+  },
+  {
+    title: 'the losses of a planned failover, when a partition ends while they continue',
+    steps: [
+      ...failoverInPartition,
+      ...revive('heal', 2000, unsettled('c')),
+      lanes(recovered, lossy),
+      settled('c'),
+      interval,
+    ],
   },
   {
     title: 'the losses of a planned failover that follows a short freeze',

@@ -90,14 +90,14 @@ export function withPhase(incident: Incident, { phase, at, failover }: PhaseMess
   return { ...incident, failover, moves: moves + 1, movedMs: movedMs ?? at - (masterFaultAt ?? begunAt) };
 }
 
-function timesOf({ fault, at, targets }: FaultReport, { crashedAt = at }: Incident): Partial<Incident> {
+function timesOf({ fault, at, targets }: FaultReport, { crashTimes = [] }: Incident): Partial<Incident> {
   if (isRevival(fault)) return { revival: { at, targets } };
   if (!targetsMaster(fault)) return {};
   return {
     masterFaultAt: at,
     movedMs: undefined,
     revival: undefined,
-    ...(crashes.has(fault) && { crashedAt }),
+    ...(crashes.has(fault) && { crashTimes: [...crashTimes, at] }),
   };
 }
 

@@ -339,8 +339,8 @@ export interface Incident {
   readonly masterFaultAt?: number;
   /** Time from that fault until the resolver first moved the clients. */
   readonly movedMs?: number | undefined;
-  /** When a master was first killed, frozen or isolated. */
-  readonly crashedAt?: number;
+  /** Each time at which a master was killed, frozen or isolated. */
+  readonly crashTimes?: readonly number[];
   /** The latest repair of frozen or isolated nodes, unless a fault of the master has followed. */
   readonly revival?: Pick<FaultReport, 'at' | 'targets'> | undefined;
   /** How often the resolver has moved the clients. */
