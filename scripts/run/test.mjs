@@ -49,5 +49,7 @@ if (takeFlag('--browser')) {
   const level = isAll || isShort ? { SWITCHMASTER_TESTS: isAll ? 'all' : 'short' } : {};
   const reporter = isNamed ? 'default' : './test/support/quiet-reporter.ts';
   if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift(`--reporter=${reporter}`);
-  await runNode([...vitest, '--reporter=./test/support/retry-reporter.ts', ...args], { ...local, ...level });
+  // The tests of the latest releases query the registry.
+  const variables = { ...(!isLatest && local), ...level };
+  await runNode([...vitest, '--reporter=./test/support/retry-reporter.ts', ...args], variables);
 }
