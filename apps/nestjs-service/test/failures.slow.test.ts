@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { CACHE_MANAGER } from '@nestjs/cache-manager';
 import { getRedisToken } from '@switchmaster/nestjs';
 import { eventually, until, Writer, type Cluster } from '@switchmaster/testing';
+import type { Cache } from 'cache-manager';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OrdersProcessor } from '../src/orders/orders.processor.js';
 import { OrdersService } from '../src/orders/orders.service.js';
-import { PricesController } from '../src/prices/prices.controller.js';
 import { setVariables, startServers } from './servers.js';
 import { libraries, startService, type Service } from './service.js';
 
@@ -139,9 +140,10 @@ describe.each(libraries)('with %s', (library) => {
     const { app, ...service } = await startService(library);
     await service.put('/prices/tea', { price: 4 });
     await cluster.kill(await cluster.master());
+    // Reading the price would miss, and a set() after a miss does not wait.
+    const set = vi.spyOn(app.get<Cache>(CACHE_MANAGER), 'set');
     const request = service.put('/prices/tea', { price: 5 });
-    const prices = app.get(PricesController);
-    await until(async () => (await prices.find('tea')).price === 5);
+    await until(() => set.mock.calls.length > 0);
 
     const closed = app.close().then(() => 'closed');
     expect(await Promise.race([request, sleep(5000, 'still waiting')])).toBe('still waiting');
