@@ -1,4 +1,5 @@
 import { addressKey, sameAddress } from '../../address.ts';
+import { isPlaceholder } from '../identity/placeholders.ts';
 import { unknownLeader } from '../master/unannounced-promotion.ts';
 import { isMajorityOfVoters, reportedMasters, type ReportedMaster } from '../state/consensus.ts';
 import {
@@ -63,17 +64,6 @@ export function isReplaced(topology: Topology, successor: ReportedMaster | undef
   const role = topology.roles.get(addressKey(successor.address));
   if (role?.kind === 'unreachable' && isPlaceholder(topology, successor)) return false;
   return (role !== undefined && role.kind !== 'master') || topology.hold !== undefined;
-}
-
-/**
- * Some Kubernetes operators start sentinels with such a master, and correct it later. The config epoch alone is no proof:
- * it is also 0 after `SENTINEL MONITOR`, and for a user who may not run `SENTINEL MASTER`.
- */
-function isPlaceholder(topology: Topology, named: ReportedMaster): boolean {
-  const { host } = named.address;
-  // A former master is a real node, whatever its address.
-  if (isHandedOver(topology, named)) return false;
-  return named.configEpoch === 0 && (host === '0.0.0.0' || host === '127.0.0.1');
 }
 
 /**
