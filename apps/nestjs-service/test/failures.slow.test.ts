@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { CACHE_MANAGER } from '@nestjs/cache-manager';
 import { getRedisToken } from '@switchmaster/nestjs';
 import { eventually, until, Writer, type Cluster } from '@switchmaster/testing';
@@ -131,8 +130,9 @@ describe.each(libraries)('with %s', (library) => {
     await cluster.stopSentinel(0);
     const { app } = await startService(library);
 
-    const closed = app.close().then(() => 'closed');
-    expect(await Promise.race([closed, sleep(30_000, 'still open', { ref: false })])).toBe('closed');
+    const closed = vi.fn<() => void>();
+    void app.close().then(closed);
+    await eventually(() => expect(closed).toHaveBeenCalled(), { timeoutMs: 30_000 });
   });
 
   test('in an outage, a request in cache.set() does not delay the shutdown for its 60 s', async () => {
@@ -145,9 +145,13 @@ describe.each(libraries)('with %s', (library) => {
     const request = service.put('/prices/tea', { price: 5 });
     await until(() => set.mock.calls.length > 0);
 
-    const closed = app.close().then(() => 'closed');
-    expect(await Promise.race([request, sleep(5000, 'still waiting')])).toBe('still waiting');
-    expect(await Promise.race([closed, sleep(25_000, 'still open', { ref: false })])).toBe('closed');
+    const closingAt = performance.now();
+    const repliedAt = request.then(() => performance.now());
+    const closed = vi.fn<() => void>();
+    void app.close().then(closed);
+    await eventually(() => expect(closed).toHaveBeenCalled(), { timeoutMs: 30_000 });
     expect((await request).status).toBe(200);
+    // A set() that has failed by itself would prove nothing.
+    expect((await repliedAt) - closingAt).toBeGreaterThan(5000);
   });
 });
