@@ -2,14 +2,16 @@
 
 import { addressKey, type NodeAddress } from '../../address.ts';
 import type { ReportedMaster } from '../state/consensus.ts';
+import { lacksReplicaList } from '../state/selectors.ts';
 import type { Topology } from '../state/topology.ts';
 
 /**
  * The config epoch alone is no proof: it is also 0 after `SENTINEL MONITOR`, and for a user who may not run
  * `SENTINEL MASTER`. Nor is the address, because a deployment on one host has real nodes there.
  */
-export function isPlaceholder({ localNodes }: Topology, { address, configEpoch }: ReportedMaster): boolean {
-  return configEpoch === 0 && isLocal(address) && !localNodes.has(addressKey(address));
+export function isPlaceholder(topology: Topology, { address, configEpoch }: ReportedMaster): boolean {
+  const mayBeNode = topology.localNodes.has(addressKey(address)) || lacksReplicaList(topology);
+  return configEpoch === 0 && isLocal(address) && !mayBeNode;
 }
 
 /** The sentinels forget their replicas when an operator registers a new master, so they have to be remembered. */
