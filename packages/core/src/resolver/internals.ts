@@ -1,4 +1,5 @@
 import type { NodeAddress } from '../address.ts';
+import type { Query } from '../auth/permissions.ts';
 import { resolverBrand } from '../cross-copy.ts';
 import type { NodeConnectionOptions } from '../options/server.ts';
 import type { ClientRoute } from '../standalone/types.ts';
@@ -28,6 +29,8 @@ export interface ResolverInternals extends Versioned {
   rejectsWrites(): boolean;
   /** When the next check of the master's role is due. It stays in the past until the master has replied. */
   roleCheckDueAt(): number;
+  /** Emits `restricted` once for a command that a node has answered with `error`. Default: the master. */
+  reportDenied(query: Query, error: string, node?: NodeAddress): void;
 }
 
 /** For a fake or custom resolver, which predicts no failover. */
@@ -42,6 +45,7 @@ export const defaultInternals: ResolverInternals = {
   allowsReads: () => false,
   rejectsWrites: () => false,
   roleCheckDueAt: () => Infinity,
+  reportDenied: () => {},
 };
 
 /** @throws SwitchmasterError `INVALID_OPTION` for a resolver from another version of this package. */

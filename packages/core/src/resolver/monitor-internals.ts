@@ -1,5 +1,6 @@
 import type { NodeAddress } from '../address.ts';
 import { currentCredentials } from '../auth/credentials.ts';
+import type { Query } from '../auth/permissions.ts';
 import { now } from '../clock.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
 import type { NodeConnectionOptions } from '../options/server.ts';
@@ -7,6 +8,8 @@ import type { ClientRoute } from '../standalone/types.ts';
 import { isRejectingWrites, readOnlyMaster } from '../topology/holds/few-replicas.ts';
 import { roleCheckDueAt } from '../topology/polling/role-check.ts';
 import { version } from '../version.ts';
+import { restriction } from '../wire/handshake-errors.ts';
+import { ReplyError } from '../wire/resp/reply.ts';
 import type { ResolverInternals } from './internals.ts';
 import type { MasterMonitor } from './master-monitor.ts';
 
@@ -65,6 +68,16 @@ export class MonitorInternals implements ResolverInternals {
 
   roleCheckDueAt(): number {
     return this.#isClosed ? Infinity : roleCheckDueAt(this.#monitor.topology, this.#options.roleIntervalMs);
+  }
+
+  reportDenied(query: Query, error: string, address?: NodeAddress): void {
+    const node = address ?? this.#monitor.snapshot.master;
+    if (!node || this.#isClosed) return;
+    const endpoint = this.#monitor.nodes.endpoint(node);
+    this.#monitor.observe({
+      type: 'restriction',
+      restriction: restriction(endpoint, query, new ReplyError(error)),
+    });
   }
 
   close(): void {

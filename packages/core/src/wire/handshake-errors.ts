@@ -44,7 +44,7 @@ export function authError(
 ): SwitchmasterError {
   const problem =
     reply.code === 'NOPERM'
-      ? `denied ${commandName(command)}: NOPERM. ${grantHint(aclRuleFor(command, reply))}`
+      ? `denied ${commandName(command)}: NOPERM. ${grantHint(command, aclRuleFor(command, reply))}`
       : `rejected the connection: ${authErrorCodes.has(reply.code) ? reply.code : 'ERR'}. ${credentialsHint(endpoint, reply.code === 'NOAUTH' && !hasPassword)}`;
   const options = serverText ? { cause: new ReplyError(serverText) } : undefined;
   return new SwitchmasterError(
@@ -66,7 +66,7 @@ export function restriction(endpoint: Endpoint, query: Query, reply: ReplyError)
     server: endpoint.kind,
     command,
     right,
-    message: right ? `${problem} ${grantHint(right)}` : problem,
+    message: right ? `${problem} ${grantHint(preferred, right)}` : problem,
   };
 }
 
@@ -79,13 +79,21 @@ function credentialsHint({ kind, credentials }: Endpoint, isMissing: boolean): s
   return `Check ${!origin || (kind === 'sentinel' && origin === urlOrigin) ? ownOptions : origin}.`;
 }
 
-function grantHint(rule: string): string {
+function grantHint(command: Command, rule: string): string {
+  const channels = channelRuleFor(command);
+  const hint = `Grant \`${rule}\` to the ACL user.`;
   // A server checks the channels only once it allows the command.
-  const channels = rule === '+subscribe' ? ' Unless it has all channels, grant `&+* &-*` too.' : '';
-  return `Grant \`${rule}\` to the ACL user.${channels}`;
+  return channels && channels !== rule
+    ? `${hint} Unless it has all channels, grant \`${channels}\` too.`
+    : hint;
 }
 
 function aclRuleFor(command: Command, reply: ReplyError): string {
-  const isChannelDenied = /channel/i.test(reply.message);
-  return isChannelDenied ? '&+* &-*' : `+${commandName(command).toLowerCase().replace(' ', '|')}`;
+  const channels = /channel/i.test(reply.message) ? channelRuleFor(command) : undefined;
+  return channels ?? `+${commandName(command).toLowerCase().replace(' ', '|')}`;
+}
+
+function channelRuleFor([name, channel]: Command): string | undefined {
+  if (name === 'PUBLISH') return `&${channel}`;
+  return name === 'SUBSCRIBE' ? '&+* &-*' : undefined;
 }

@@ -1,3 +1,4 @@
+import type { Query } from '../../auth/permissions.ts';
 import type { ParsedDurable } from '../../options/client.ts';
 import { createExchange, errorOf, type Confirmation, type Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
@@ -5,18 +6,25 @@ import { createRequest, type Request } from '../protocol/request.ts';
 import { acceptsInternal, addInternal, isDenied, type Draft } from './batch.ts';
 import { addRewritten, addSubstitute } from './rewrite.ts';
 
+const channel = '__switchmaster__:wait';
+
+const noOpQuery: Query = {
+  variants: [['PUBLISH', channel]],
+  degradation: 'a retried or blocking write may be acknowledged although no replica has it, or get IN_DOUBT',
+};
+
 /**
  * `WAIT` covers only the replication offset of this connection's last change. That excludes a write that had blocked, a
  * write on an earlier connection, and its resend if that changes nothing. `PUBLISH` advances the offset without changing
  * data.
  */
-export const replicatedNoOp: Request = createRequest(['PUBLISH', '__switchmaster__:wait', '']);
+export const replicatedNoOp: Request = createRequest(['PUBLISH', channel, '']);
 
 /**
  * The same, but no `PSUBSCRIBE *` receives it. It needs Redis 7 and its own permission, so it suits only a `WAIT` that can
  * be repeated, because nothing was sent behind it.
  */
-export const shardedNoOp: Request = createRequest(['SPUBLISH', '__switchmaster__:wait', '']);
+export const shardedNoOp: Request = createRequest(['SPUBLISH', channel, '']);
 
 const noReplicas = { wait: Buffer.from(':0\r\n'), waitaof: Buffer.from('*2\r\n:0\r\n:0\r\n') } as const;
 
@@ -121,11 +129,18 @@ function insert(draft: Draft, request: Request, onReply: (text: string) => void)
   draft.exchanges.push({ ...createExchange(request, draft.batch, session), onReply });
 }
 
-function noOpFailure({ connection }: Draft, reply: string): string | undefined {
+function noOpFailure(draft: Draft, reply: string): string | undefined {
   if (!reply.startsWith('-')) {
-    connection.waitCoversEarlierWrites = true;
+    draft.connection.waitCoversEarlierWrites = true;
     return undefined;
   }
-  if (isDenied(reply)) connection.denied.add('publish');
-  return `PUBLISH to __switchmaster__:wait failed: ${reply.slice(1).trim()}`;
+  checkNoOpPermission(draft, reply);
+  return `PUBLISH to ${channel} failed: ${reply.slice(1).trim()}`;
+}
+
+/** Records and reports it if this reply to {@link replicatedNoOp} is a denial. */
+export function checkNoOpPermission({ engine, connection }: Draft, reply: string): void {
+  if (!isDenied(reply) || connection.denied.has('publish')) return;
+  connection.denied.add('publish');
+  engine.effects.push({ type: 'denied', connection, query: noOpQuery, error: reply.slice(1).trim() });
 }
