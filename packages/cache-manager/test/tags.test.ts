@@ -6,12 +6,22 @@ import { Redis } from 'ioredis';
 import { Keyv, type KeyvValue } from 'keyv';
 import { describe, expect, it, vi } from 'vitest';
 import { createStore, SwitchmasterStore, type StoreOptions } from '../src/index.ts';
+import { random } from '../src/random.ts';
 import { isKeyv6, secondCopies } from './keyvs.ts';
 import { autoDisconnect, SingleMaster } from './single-master.ts';
 
 const master = new SingleMaster();
 
 const counter = '--cacheable--tags--:default:tag:product';
+
+async function versionIn(store: Keyv): Promise<number> {
+  return (await store.get<number>(counter)) ?? NaN;
+}
+
+/** For tests that need exact versions. */
+function fixStep(step: number): Disposable {
+  return vi.spyOn(random, 'between').mockReturnValue(step);
+}
 
 describe.each<[string, () => StoreOptions, string[]]>([
   ['by default', () => ({}), []],
@@ -30,12 +40,27 @@ describe.each<[string, () => StoreOptions, string[]]>([
       await tags.invalidateTag('product');
       await tags.setKeyTags('page', ['product']);
       await tags.invalidateTags(['product']);
-      expect(await store.get(counter)).toBe(2);
+      const second = await versionIn(store);
       await store.set(counter, 1);
-      expect([await store.get(counter), await tags.isKeyStale('page')]).toEqual([3, true]);
+      const third = await versionIn(store);
+      expect([third > second, await tags.isKeyStale('page')]).toEqual([true, true]);
       await store.setMany([{ key: counter, value: 1, ttl: 600_000 }]);
-      expect(await store.get(counter)).toBe(4);
+      expect(await versionIn(store)).toBeGreaterThan(third);
       expect(await master.node.command('PTTL', ...(await master.keys('*:tag:*')))).toBe(-1);
+    }));
+
+  it('does not return to a version that a crash has lost', () =>
+    master.denying(denied, async () => {
+      const store = autoDisconnect(createStore(master.options(options())));
+      const tags = new CacheTags({ store });
+      await tags.invalidateTag('product');
+      const [name = ''] = await master.keys('*:tag:*');
+      const replicated = String(await master.node.command('GET', name));
+      await tags.invalidateTag('product');
+      await tags.setKeyTags('page', ['product']);
+      await master.node.command('SET', name, replicated);
+      await tags.invalidateTag('product');
+      expect(await tags.isKeyStale('page')).toBe(true);
     }));
 
   it.runIf(isKeyv6)('changes although Cacheable 4 writes a lower random version', () =>
@@ -44,11 +69,14 @@ describe.each<[string, () => StoreOptions, string[]]>([
       const tags = new CacheTags4({ store });
       // No random version is higher.
       const highest = 2 ** 52 + 2 ** 32;
-      await store.set(counter, highest);
+      await tags.invalidateTag('product');
+      const [name = ''] = await master.keys('*:tag:*');
+      const stored = String(await master.node.command('GET', name));
+      await master.node.command('SET', name, stored.replace(/\d+/, String(highest)));
       await tags.setKeyTags('page', ['product']);
       expect(await tags.isKeyStale('page')).toBe(false);
       await tags.invalidateTag('product');
-      expect([await store.get(counter), await tags.isKeyStale('page')]).toEqual([highest + 1, true]);
+      expect([(await versionIn(store)) > highest, await tags.isKeyStale('page')]).toEqual([true, true]);
     }),
   );
 });
@@ -75,6 +103,7 @@ describe.each<[string, () => Keyv]>([
   ],
 ])('the default TTL of %s', (_, open) => {
   it.each(['set', 'setMany'])('applies to everything but a counter in %s()', async (method) => {
+    using _step = fixStep(1);
     const keyv = autoDisconnect(open());
     const entries = [
       { key: counter, value: 1 },
@@ -113,14 +142,16 @@ it('`ttlMs` does not apply to a counter that is written without a Keyv', async (
 });
 
 it('the next invalidation removes the TTL that another store has given a counter', async () => {
+  using _ = fixStep(5);
   const entry = JSON.stringify({ value: 1, expires: Date.now() + ttlMs });
   await master.node.command('SET', `cache::${counter}`, entry, 'PX', ttlMs);
   const store = autoDisconnect(createStore(master.options({ ttlMs })));
   await new CacheTags({ store }).invalidateTag('product');
-  expect([await store.getRaw(counter), await expiresInRedis(counter)]).toEqual([{ value: 2 }, false]);
+  expect([await store.getRaw(counter), await expiresInRedis(counter)]).toEqual([{ value: 6 }, false]);
 });
 
 it('a resent write does not lower a counter that another process has raised meanwhile', async () => {
+  using _ = fixStep(5);
   const client = autoDisconnect(new Redis(master.url));
   const store = autoDisconnect(createStore(master.options({ client })));
   const other = autoDisconnect(createStore(master.options()));
@@ -129,21 +160,24 @@ it('a resent write does not lower a counter that another process has raised mean
     await other.set(counter, 10);
     throw new SwitchmasterError('IN_DOUBT', 'No replica has confirmed the write');
   });
-  expect([await store.set(counter, 2), await store.get(counter)]).toEqual([true, 11]);
+  expect([await store.set(counter, 2), await store.get(counter)]).toEqual([true, 15]);
 });
 
 it('without EVAL, setMany() raises a counter of two digits among other entries', async () => {
+  using _ = fixStep(20);
   const store = autoDisconnect(createStore(master.options()));
   await store.set(counter, 20);
   await master.denying(['eval'], () => store.setMany([counter, 'page'].map((key) => ({ key, value: 10 }))));
-  expect(await store.getMany([counter, 'page'])).toEqual([21, 10]);
+  expect(await store.getMany([counter, 'page'])).toEqual([40, 10]);
 });
 
 it('without EVAL, a counter that cannot be read is not lowered', async () => {
   const store = autoDisconnect(createStore(master.options()));
   await store.set(counter, 2);
+  const before = await versionIn(store);
   await master.denying(['get', 'eval'], () => new CacheTags({ store }).invalidateTag('product'));
-  expect(await store.get(counter)).toBeGreaterThanOrEqual(2);
+  await until(() => (store.store as SwitchmasterStore).stats.journal === 0);
+  expect(await versionIn(store)).toBeGreaterThan(before);
 });
 
 it('clear() deletes a counter, and a pattern does not', async () => {

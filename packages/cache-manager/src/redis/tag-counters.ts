@@ -1,18 +1,23 @@
-// Cacheable invalidates a tag by reading its counter and writing the next number. After a failed, outdated or overtaken
-// read, that number is too low, and would make invalidated entries valid again. So every write of a counter raises it.
+// Cacheable invalidates a tag by writing a new version to its counter. If a version recurs, invalidated entries are valid
+// again. So every write raises the stored version, whatever Cacheable has chosen, and even if it is resent. The step is
+// random, because a crash may have lost versions above the stored one.
 
 import { Failure } from './failure.ts';
 import { versionOf } from '../layout/cacheable-tags.ts';
+import { random } from '../random.ts';
 import type { Command } from './request.ts';
 import { isForbidden } from './server-errors.ts';
 
-/** Takes the arguments of `SET`. If it is resent, the counter skips a version, which is harmless. */
+/** A larger step would make a recurrence less likely, but the script's 64-bit integers must last for 10^12 writes. */
+const stepLimit = 2 ** 24;
+
+/** Takes a counter whose version is the step. If it is resent, the counter skips a version, which is harmless. */
 const raiseScript = `
-local stored = tonumber(string.match(redis.call('GET', KEYS[1]) or '', '%d+') or '-1')
-ARGV[1] = string.gsub(ARGV[1], '%d+', function(version)
-  return string.format('%d', math.max(tonumber(version), stored + 1))
+local stored = tonumber(string.match(redis.call('GET', KEYS[1]) or '', '%d+') or '0')
+local raised = string.gsub(ARGV[1], '%d+', function(step)
+  return string.format('%d', stored + step)
 end, 1)
-return redis.pcall('SET', KEYS[1], unpack(ARGV))`;
+return redis.pcall('SET', KEYS[1], raised)`;
 
 export class TagCounters {
   readonly #request: (command: Command) => Promise<unknown>;
@@ -25,22 +30,26 @@ export class TagCounters {
 
   /** Runs the `SET` of a counter with a version above the stored one. Resolves with the reply or a failure. */
   async raise(set: Command): Promise<unknown> {
-    const version = versionOf(set[2] ?? '');
-    if (version === undefined) return await this.#request(set);
+    const [, name = '', counter = ''] = set;
+    if (versionOf(counter) === undefined) return await this.#request(set);
+    const step = random.between(1, stepLimit);
     if (!this.#isEvalDenied) {
-      const reply = await this.#request(['EVAL', raiseScript, '1', ...set.slice(1)]);
+      const reply = await this.#request(['EVAL', raiseScript, '1', name, withVersion(counter, step)]);
       if (!(reply instanceof Failure && isForbidden(reply.cause))) return reply;
       this.#isEvalDenied = true;
     }
-    return await this.#raiseWithoutScript(set, version);
+    return await this.#raiseWithoutScript(name, counter, step);
   }
 
   /** Not atomic: another process can write between the two commands. */
-  async #raiseWithoutScript([, name = '', value = '']: Command, version: number): Promise<unknown> {
+  async #raiseWithoutScript(name: string, counter: string, step: number): Promise<unknown> {
     const reply = await this.#request(['GET', name]);
     if (reply instanceof Failure) return reply;
-    const stored = versionOf(String(reply)) ?? -1;
-    const raised = value.replace(/\d+/, String(Math.max(version, stored + 1)));
-    return await this.#request(['SET', name, raised]);
+    const stored = versionOf(String(reply)) ?? 0;
+    return await this.#request(['SET', name, withVersion(counter, stored + step)]);
   }
+}
+
+function withVersion(counter: string, version: number): string {
+  return counter.replace(/\d+/, String(version));
 }
