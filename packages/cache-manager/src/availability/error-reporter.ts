@@ -181,10 +181,7 @@ export class ErrorReporter {
   }
 }
 
-/**
- * Leaves out what a diagnosis says about holds, which changes with each step of a failover. Core's `warnOfWait()` uses the
- * same key. Importing it would keep this package from loading beside a core that does not export it.
- */
+/** Leaves out what a diagnosis says about holds, which changes with each step of a failover. */
 function keyOf({ cause, message }: SwitchmasterError): string {
   return cause instanceof Error ? cause.message : message;
 }

@@ -1,5 +1,6 @@
-// Nest disconnects its stores before the last requests have finished. Those requests read, change and write entries, so
-// every operation must still work. They share one late backend, which does not keep the process alive and closes when idle.
+// An application disconnects its store when its shutdown begins, so that no request keeps waiting in a `set()`. Its last
+// requests still read and write entries, so every operation must keep working. They share one late backend, which does not
+// keep the process alive and closes when idle.
 
 import { maxWaitMs } from '../availability/shutdown.ts';
 import { clock } from '../clock.ts';

@@ -1,5 +1,7 @@
 // The result of createStore() behaves the same on Keyv 5 and 6.
 
+import { expectWarnings } from '@switchmaster/test-support/warnings';
+import { createCache } from 'cache-manager';
 import { expect, it, vi } from 'vitest';
 import { ScriptedClient } from '../../test/scripted-store.ts';
 import { autoDisconnect } from '../../test/single-master.ts';
@@ -58,4 +60,45 @@ it('get() takes `raw` with several keys too', async () => {
   await keyv.set('a', 1);
   const older = keyv as unknown as { get(keys: string[], options: object): Promise<unknown> };
   expect(await older.get(['a'], { raw: true })).toEqual([{ value: 1 }]);
+});
+
+it.each<StoreOptions>([{}, { ttlMs: 60_000, memory: true }, { layout: 'no-namespace' }])(
+  'a number as a key is its string, with %j',
+  async (options) => {
+    const [keyv] = open(options);
+    const [id, other] = [42, 7] as unknown as [string, string];
+    await keyv.set('42', 'old');
+    expect([await keyv.set(id, 'new'), await keyv.get('42')]).toEqual([true, 'new']);
+    expect(await keyv.setMany([{ key: other, value: 'many' }])).toEqual([true]);
+    expect([await keyv.get(id), await keyv.getMany([other, '7'])]).toEqual(['new', ['many', 'many']]);
+    expect([await keyv.has(id), await keyv.hasMany([other])]).toEqual([true, [true]]);
+    await keyv.delete(id);
+    await keyv.deleteMany([other]);
+    expect(await keyv.getMany(['42', '7'])).toEqual([undefined, undefined]);
+  },
+);
+
+it('a write of a number as a key with an invalid TTL deletes the old value', async () => {
+  expectWarnings(/Entries with an invalid TTL are not stored/);
+  const [keyv] = open();
+  await keyv.set('42', 'old');
+  expect([await keyv.set(42 as never, 'new', NaN), await keyv.get('42')]).toEqual([false, undefined]);
+});
+
+it.each(['null', '42', '"text"', '[1]', 'no JSON'])('the foreign value %s misses alone', async (text) => {
+  const [keyv, client] = open();
+  const cache = createCache({ stores: [keyv] });
+  await cache.set('ours', 1);
+  client.data.set('cache::theirs', text);
+  expect(await cache.mget(['ours', 'theirs'])).toEqual([1, undefined]);
+  expect(await keyv.getMany(['ours', 'theirs'])).toEqual([1, undefined]);
+  expect((await keyv.getManyRaw(['ours', 'theirs']))[0]).toEqual({ value: 1 });
+  expect(await keyv.get('theirs')).toBeUndefined();
+  expect(await cache.wrap('theirs', () => 2)).toBe(2);
+});
+
+it('with throwOnErrors, a value that cannot be parsed rejects', async () => {
+  const [keyv, client] = open({ throwOnErrors: true });
+  client.data.set('cache::a', 'no JSON');
+  await expect(keyv.get('a')).rejects.toThrow(SyntaxError);
 });

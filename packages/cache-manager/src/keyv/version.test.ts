@@ -20,10 +20,11 @@ it("createStore() returns the application's Keyv, whose store is a SwitchmasterS
 it.each(isKeyv6 ? ([5, 6] as const) : ([6] as const))(
   'a Keyv %i around createStore(), as a library for the other version creates it, throws with the fix',
   (major) => {
-    const store = open();
-    expect(() => new secondCopies[major]({ store })).toThrow(
-      /cannot be the store of another Keyv. Install keyv@6 for .* keyv@5 for .*3\.1\.3/,
-    );
+    const create = (): Keyv => new secondCopies[major]({ store: open() });
+    const installed = isKeyv6 ? 6 : 5;
+    expect(create).toThrow(new RegExp(`cannot be the store of a Keyv ${major}.*3\\.1\\.3.*such as got`));
+    expect(create).toThrow(major === installed ? /^(?!.*keyv@)/ : `install keyv@${major}.`);
+    expect(create).toThrow(new RegExp(`^(?!.*keyv@${installed})`));
   },
 );
 
@@ -55,7 +56,7 @@ it.each([
   vi.doMock('keyv', () => ({ Keyv: Class }));
   onTestFinished(() => vi.doUnmock('keyv'));
   const freshCopy = `./version.ts?${name.replaceAll(/\W/g, '')}`;
-  await expect(import(freshCopy)).rejects.toThrow(/too old.*Install keyv@6 for .* keyv@5 for/);
+  await expect(import(freshCopy)).rejects.toThrow(/too old.*Install keyv@6 for .* install keyv@5/);
 });
 
 it.each([

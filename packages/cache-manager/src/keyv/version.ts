@@ -37,10 +37,10 @@ interface Keyv5 extends Omit<Keyv, 'hooks'> {
   readonly deserialize?: (text: string) => ReturnType<KeyvVersion['decode']>;
   throwOnErrors: boolean;
   serializeData(entry: object): Promise<unknown>;
+  deserializeData(text: string): Promise<unknown>;
 }
 
-const whichVersion =
-  'keyv@6 for cache-manager 8 and Cacheable 3 or later, or keyv@5 for their older versions';
+const usersOf = { 5: 'cache-manager 6 or 7, or Cacheable 2', 6: 'cache-manager 8, or Cacheable 3 or later' };
 
 const as5 = (keyv: Keyv): Keyv5 => keyv as unknown as Keyv5;
 
@@ -58,6 +58,17 @@ function keyv5(): KeyvVersion {
         // Plain JSON has no bigints, so that layout keeps the serializer that rejects them.
         ...(layout !== 'json' && { serialize: writeEntry }),
       });
+    }
+
+    /** As in Keyv 6, a value that is no entry misses alone. Keyv 5 would fail a whole batch. */
+    async deserializeData(text: string): Promise<unknown> {
+      try {
+        return (await as5(library.Keyv.prototype).deserializeData.call(this, text)) ?? undefined;
+      } catch (error) {
+        this.emit('error', error);
+        if (as5(this).throwOnErrors) throw error;
+        return undefined;
+      }
     }
   }
   refuseSettings(Base, {
@@ -115,9 +126,12 @@ function keyv6(): KeyvVersion {
       this.#namespace = namespace;
     }
 
-    /** Keyv 5 reads this property of its store. @nestjs/cache-manager 3.1.3 recognizes a Keyv by its presence. */
+    /**
+     * A Keyv 5 reads `opts` when it takes a store, so this refuses to be one. The property also has to exist, or
+     * @nestjs/cache-manager 3.1.3 would not recognize a Keyv, and would put its own around this one.
+     */
     get opts(): never {
-      return refuseToBeStore();
+      return refuseToBeStore(5);
     }
 
     /** cache-manager before 7.2.12 passes `raw`. Without it, its `wrap()` would never hit. */
@@ -127,7 +141,8 @@ function keyv6(): KeyvVersion {
     }
 
     override async decode<Value>(text: unknown): Promise<KeyvValue<Value> | undefined> {
-      const entry = await super.decode<Value>(text);
+      // Another program may have stored the text `null`, for which Keyv would fail a whole batch.
+      const entry = (await super.decode<Value>(text)) ?? undefined;
       return Date.now() > (entry?.expires ?? Infinity) ? undefined : entry;
     }
 
@@ -196,12 +211,16 @@ export function zeroTtlBeside(cacheManagerMajor: number | undefined): number {
 }
 
 /** A Keyv around the result of `createStore()` would put each entry inside another one. */
-export function refuseToBeStore(): never {
-  throw new SwitchmasterError(
-    'INVALID_OPTION',
-    `createStore() returns a Keyv ${keyvVersion.major}, which cannot be the store of another Keyv. Install ${whichVersion}. ` +
-      'In Nest, Keyv 6 needs @nestjs/cache-manager 3.1.3 or later. To create a Keyv yourself, pass it `new SwitchmasterStore(options)`.',
-  );
+export function refuseToBeStore(outerMajor: 5 | 6): never {
+  const { major } = keyvVersion;
+  const sentences = [
+    `createStore() returns a Keyv ${major}, which cannot be the store of a Keyv ${outerMajor}.`,
+    outerMajor !== major && `With ${usersOf[outerMajor]}, install keyv@${outerMajor}.`,
+    'In Nest, Keyv 6 needs @nestjs/cache-manager 3.1.3 or later.',
+    'To create a Keyv yourself, pass it `new SwitchmasterStore(options)`.',
+    'For a library with its own Keyv, such as got, pass an object with only get(), set(), delete() and clear().',
+  ];
+  throw new SwitchmasterError('INVALID_OPTION', sentences.filter(Boolean).join(' '));
 }
 
 /** Keyv would ignore a setting of its other version, and then misread entries or hide failures. */
@@ -237,7 +256,7 @@ function detect(): KeyvVersion {
   // Yarn and `--legacy-peer-deps` can leave another package's Keyv 4 in its place.
   const members: object = (library as Partial<typeof library>).Keyv?.prototype ?? {};
   if ('getRaw' in members) return 'encode' in members ? keyv6() : keyv5();
-  const message = `The installed \`keyv\` is too old for @switchmaster/cache-manager. Install ${whichVersion}.`;
+  const message = `The installed \`keyv\` is too old for @switchmaster/cache-manager. Install keyv@6 for ${usersOf[6]}. Otherwise install keyv@5.`;
   throw new SwitchmasterError('INVALID_OPTION', message);
 }
 

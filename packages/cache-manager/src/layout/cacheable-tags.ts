@@ -2,10 +2,11 @@ export const tagStatePrefix = '--cacheable--tags--:';
 
 /**
  * Whether a key holds the state of Cacheable's tags. A missing version counter means version 0, and an entry without
- * recorded versions is never stale, so deleting such a key would make invalidated entries valid again.
+ * recorded versions is never stale, so deleting such a key would make invalidated entries valid again. Despite its types,
+ * Keyv passes on a key that is a number.
  */
-export function isTagState(key: string): boolean {
-  return key.includes(tagStatePrefix);
+export function isTagState(key: string | number): boolean {
+  return String(key).includes(tagStatePrefix);
 }
 
 /** Whether a key holds the version counter of a tag. */
