@@ -10,13 +10,13 @@ const setup = `
 
 const crash = `
   const read = (key, price) => cache.getOrSet(key, async () => price, { tags: ['prices'] });
-  await secondary.store.ready();
+  await store.store.ready();
 
   const master = await cluster.master();
   await cluster.kill(master);
-  await until(() => secondary.store.state !== 'closed');
+  await until(() => store.store.state !== 'closed');
   console.log('in the crash:', await read('tea', 'old'));
-  await until(() => secondary.store.state === 'closed', { timeoutMs: 60_000 });
+  await until(() => store.store.state === 'closed', { timeoutMs: 60_000 });
   await read('coffee', 'old');
   console.log('cached:', await read('coffee', 'new'));
 
@@ -32,7 +32,7 @@ export async function expectTagsAfterCrash(): Promise<void> {
   const names = ['cache-manager', 'core', 'node-redis', 'testing'].map((name) => `@switchmaster/${name}`);
   await project.shell(fromTarballs(`npm install ${names.join(' ')}`));
   const example = extract(
-    'packages/cache-manager/README.md',
+    'docs/reference/cache.md',
     /^## Cacheable's tags$[^]*?^```js\n([^]*?)^```$/m,
   );
   const program = setup + example.replace("['127.0.0.1:26379']", 'cluster.sentinels') + crash;

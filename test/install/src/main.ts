@@ -35,6 +35,7 @@ import {
   missingPeersApp,
 } from './sample-apps.ts';
 import { expectTraced } from './tracing.ts';
+import { expectWithYarn } from './yarn-check.ts';
 
 const checks = new Checks(process.argv.slice(2));
 const check = checks.run;
@@ -130,6 +131,11 @@ for (const install of ['npm install', 'pnpm add']) {
   });
 }
 
+// Unlike npm and pnpm, Plug'n'Play resolves only the packages that a project names.
+for (const guide of guides().filter(({ page }) => page in bundleEntries)) {
+  await check(`yarn add: ${guide.page}`, () => expectWithYarn(guide, cluster));
+}
+
 await check('npm install: the Nest service', () => expectNestService('npm install', 'ioredis'));
 await check('pnpm add: the Nest service', () => expectNestService('pnpm add', 'node-redis'));
 
@@ -148,16 +154,20 @@ for (const [label, page, dependencies] of [
 }
 
 // Without a `keyv` of its own, the application gets that of its cache-manager.
-for (const dependencies of [['cache-manager@7'], ['cache-manager@6', 'keyv@6']]) {
+for (const dependencies of [
+  ['cache-manager@7'],
+  ['cache-manager@7', 'keyv@5'],
+  ['cache-manager@6', 'keyv@6'],
+]) {
   await check(`supported majors: ${dependencies.join(' and ')}`, async () => {
     await using project = await TempProject.create(dependencies);
-    await project.shell(extract('packages/cache-manager/README.md', /^npm install .*/m));
+    await project.shell(extract('packages/cache-manager/README.md', /^npm install .*/m).replace(' keyv', ''));
     expectLine(await project.runFile('older.mjs', withClusterAddresses(olderCacheApp)), 'cached: first');
   });
 }
 
 await check('supported majors: cache-manager 5', async () => {
-  await using project = await TempProject.create(['cache-manager@5', 'keyv']);
+  await using project = await TempProject.create(['cache-manager@5']);
   await project.shell(extract('packages/cache-manager/README.md', /^npm install .*/m));
   expectLine(await project.runFile('legacy.mjs', withClusterAddresses(legacyCacheApp)), 'cached: value');
 });
