@@ -31,10 +31,7 @@ export async function expectTagsAfterCrash(): Promise<void> {
   await using project = await TempProject.create(['cacheable', 'redis']);
   const names = ['cache-manager', 'core', 'node-redis', 'testing'].map((name) => `@switchmaster/${name}`);
   await project.shell(fromTarballs(`npm install ${names.join(' ')}`));
-  const example = extract(
-    'docs/reference/cache.md',
-    /^## Cacheable's tags$[^]*?^```js\n([^]*?)^```$/m,
-  );
+  const example = extract('docs/reference/cache.md', /^## Cacheable's tags$[^]*?^```js\n([^]*?)^```$/m);
   const program = setup + example.replace("['127.0.0.1:26379']", 'cluster.sentinels') + crash;
   const output = await project.runFile('tags.mjs', program);
   expectWholeLines(output, ['in the crash: old', 'cached: old', 'invalidated: new new']);
