@@ -55,7 +55,7 @@ describe.each<[string, () => StoreOptions, string[]]>([
       const tags = new CacheTags({ store });
       await tags.invalidateTag('product');
       const [name = ''] = await master.keys('*:tag:*');
-      const replicated = String(await master.node.command('GET', name));
+      const replicated = (await master.node.command('GET', name)) as string;
       await tags.invalidateTag('product');
       await tags.setKeyTags('page', ['product']);
       await master.node.command('SET', name, replicated);
@@ -71,7 +71,7 @@ describe.each<[string, () => StoreOptions, string[]]>([
       const highest = 2 ** 52 + 2 ** 32;
       await tags.invalidateTag('product');
       const [name = ''] = await master.keys('*:tag:*');
-      const stored = String(await master.node.command('GET', name));
+      const stored = (await master.node.command('GET', name)) as string;
       await master.node.command('SET', name, stored.replace(/\d+/, String(highest)));
       await tags.setKeyTags('page', ['product']);
       expect(await tags.isKeyStale('page')).toBe(false);
@@ -103,7 +103,7 @@ describe.each<[string, () => Keyv]>([
   ],
 ])('the default TTL of %s', (_, open) => {
   it.each(['set', 'setMany'])('applies to everything but a counter in %s()', async (method) => {
-    using _step = fixStep(1);
+    using _ = fixStep(1);
     const keyv = autoDisconnect(open());
     const entries = [
       { key: counter, value: 1 },

@@ -106,7 +106,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     violation: /returned an old value after .* clear\(\)$/,
   },
   'the versions of a tag are consecutive': {
-    plant: sending('EVAL', (send, command) => send(command.with(-1, '{"value":1}'))),
+    plant: sending('EVAL', (send, command) => send(command.with(4, '{"value":1}'))),
     violation: /of a tag recurred/,
   },
   'waiting requests overtake each other': {
