@@ -229,7 +229,6 @@ export class RespConnection {
       const { commandTimeoutMs } = this.#endpoint;
       this.#slowConnections?.recordCommand(this.#resp, this.#endpoint);
       const { outlastsTimeout } = this;
-      const stopWatching = outlastsTimeout ? this.#slowConnections?.watchReply(this.#endpoint) : undefined;
       const cancelDeadline = deadline(commandTimeoutMs, () => {
         const names = [...new Set(commands.map(commandName))].join(', ');
         if (this.#endpoint.resetsOnTimeout) reset(this.#socket);
@@ -245,12 +244,10 @@ export class RespConnection {
         isCorked: !this.#resp.hasReceivedData || this.#endpoint.resetsOnTimeout === true,
         resolve: (replies) => {
           cancelDeadline();
-          stopWatching?.();
           resolve(replies);
         },
         reject: (error) => {
           cancelDeadline();
-          stopWatching?.();
           reject(error);
         },
       });

@@ -15,6 +15,8 @@ export interface Attempt {
 export function factsOf(connection: Handshake | RespSocket, { endpoint, signal }: Attempt): Facts {
   return {
     stage: stageOf(connection),
+    isPending:
+      connection instanceof RespSocket ? connection.awaitsReplySince !== undefined : !connection.isDone,
     caller: callerOf(signal),
     isMonitor: endpoint.checksLastAttempt === true,
     mayBeBalanced: endpoint.mayBeBalanced?.() === true,

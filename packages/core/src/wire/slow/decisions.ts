@@ -1,5 +1,4 @@
 import type { ProbeResult } from './probe.ts';
-import { maxWaitMs } from './slowness.ts';
 
 /* The rules that `slow-connections.ts` lists, without sockets or clocks. */
 
@@ -7,6 +6,8 @@ import { maxWaitMs } from './slowness.ts';
 export interface Facts {
   /** A socket is `unused` until an attempt gets it, and `silent` from then until its first reply. */
   readonly stage: 'handshake' | 'unused' | 'silent' | 'replied';
+  /** Whether the server has yet to complete the handshake, or to send a reply. */
+  readonly isPending: boolean;
   /** A caller that `gave-up` has stopped waiting, but another one may follow. */
   readonly caller: 'retries' | 'gave-up' | 'cancelled';
   /** See `RetriedEndpoint.checksLastAttempt`. */
@@ -31,30 +32,27 @@ export function outlastsTimeout(
   limitMs: number,
 ): boolean {
   if (waitedMs >= Math.min(waitMs, limitMs) || keptMs >= limitMs) return false;
-  // On a slow link, a probe cannot finish in time, so it may have missed a healthy server.
+  // A server that is about to fail may be slow first, and a new connection can reach its successor.
   return !mayBeBalanced || ageMs < limitMs;
 }
 
 export type Keeping =
   | { readonly action: 'keep'; readonly forMs: number; readonly isNextAttemptLast?: true }
-  | { readonly action: 'close'; readonly reason: 'abandoned' | 'limit' | 'probe' };
+  | { readonly action: 'close'; readonly reason: 'abandoned' | 'limit' };
 
-/** What happens to a connection at the end of an attempt. `isBackendSlow` is what a recent probe has shown. */
-export function keeping(
-  connection: Facts & { readonly keptMs: number; readonly isBackendSlow: boolean },
-  limitMs: number,
-): Keeping {
-  const { keptMs, isBackendSlow } = connection;
+/** What happens to a connection at the end of an attempt. */
+export function keeping(connection: Facts & { readonly keptMs: number }, limitMs: number): Keeping {
+  const { keptMs } = connection;
   if (isAbandoned(connection)) return { action: 'close', reason: 'abandoned' };
-  if (keptMs < limitMs && !isBackendSlow)
+  if (keptMs < limitMs)
     return { action: 'keep', forMs: awaitsCheck(connection) ? limitMs : limitMs - keptMs };
   if (awaitsCheck(connection)) return { action: 'keep', forMs: limitMs, isNextAttemptLast: true };
-  return { action: 'close', reason: isBackendSlow ? 'probe' : 'limit' };
+  return { action: 'close', reason: 'limit' };
 }
 
 /** Whether the caller has cancelled, or has given up a connection that {@link continuing} gives to nobody else. */
-export function isAbandoned({ caller, stage, mayBeBalanced }: Facts): boolean {
-  return caller === 'cancelled' || (caller === 'gave-up' && mayBeBalanced && stage !== 'handshake');
+export function isAbandoned({ caller, isPending, mayBeBalanced }: Facts): boolean {
+  return caller === 'cancelled' || (caller === 'gave-up' && mayBeBalanced && !isPending);
 }
 
 /** How an attempt differs from the one that has left a connection behind. */
@@ -66,14 +64,14 @@ export interface NextAttempt {
 
 /** What an attempt does with a kept connection to its address. */
 export function continuing(connection: Facts & NextAttempt): 'continue' | 'skip' | 'close' {
-  const { stage, caller, mayBeBalanced, isSameCaller, login } = connection;
+  const { isPending, caller, mayBeBalanced, isSameCaller, login } = connection;
   if (isSameCaller && awaitsCheck(connection)) return 'continue';
   if (login === 'other-kind') return 'skip';
   // The socket would stay logged in as the former user if the server does not need the new user's password.
   if (login === 'other-user' && isUsed(connection)) return 'close';
   if (isSameCaller || !mayBeBalanced) return 'continue';
-  // Another caller's socket may lead to a former master by now. A probe can rule that out only during the handshake.
-  return caller !== 'retries' && stage === 'handshake' ? 'continue' : 'skip';
+  // Another caller's idle socket may lead to a former master by now, and would reply at once.
+  return caller !== 'retries' && isPending ? 'continue' : 'skip';
 }
 
 /** Behind a load balancer, a socket without a reply says nothing about the clients' sockets. */
@@ -87,50 +85,43 @@ function isUsed({ stage }: Facts): boolean {
 }
 
 /**
- * What the probes have shown about a pending handshake.
+ * What a response to a probe shows about a pending handshake.
  *
- * - `unknown`: nothing.
- * - `silent`: new connections get no response either.
- * - `router`: the response may not have come from the server. There are no further probes.
  * - `stuck`: a new handshake would be done sooner.
+ * - `suspect`: a load balancer has either reached a healthy server, or responded by itself.
+ * - `router`: the address leads to one server, so the response has probably come from a router.
  */
-export type Path = 'unknown' | 'silent' | 'router' | 'stuck';
+export type Finding = 'stuck' | 'suspect' | 'router';
 
-export interface HandshakeProbe {
-  readonly path: Path;
-  readonly result: ProbeResult;
+export interface ProbeFacts {
+  readonly result: Extract<ProbeResult, 'responded' | 'moved'>;
+  /** Whether an earlier probe for this handshake had no response. */
+  readonly wasSilent: boolean;
   readonly mayBeBalanced: boolean;
-  /** The time since the end of the last period in which first responses have counted. It is negative during one. */
-  readonly sinceCountedMs: number;
 }
 
-export function pathAfterProbe({ path, result, mayBeBalanced, sinceCountedMs }: HandshakeProbe): Path {
-  if (result === 'inconclusive') return path;
-  if (result === 'silent') return 'silent';
-  if (path === 'silent') return 'stuck';
-  const mayBeOtherServer = mayBeBalanced || result === 'moved';
-  return mayBeOtherServer && (sinceCountedMs < 0 || sinceCountedMs >= maxWaitMs) ? 'stuck' : 'router';
+export function findingOf({ result, wasSilent, mayBeBalanced }: ProbeFacts): Finding {
+  if (wasSilent || result === 'moved') return 'stuck';
+  return mayBeBalanced ? 'suspect' : 'router';
 }
 
-/**
- * With round robin, each probe can reach the healthy server, and each handshake the hung one. So once a probe has
- * shown a slow server, no connection is kept for this many timeouts, and therefore none is probed.
- */
-export const repeatedAttempts = 5;
-
-export interface ResponseTimes {
-  /** The time since a probe first got a response, or 0 if a handshake has completed since. */
-  readonly sinceResponseMs: number;
-  readonly connectTimeoutMs: number;
+export interface ProbeResponse {
+  /** When it arrived, or when a later handshake with the address was completed. */
+  readonly at: number;
+  readonly finding: Finding;
 }
 
 /**
- * If probes get responses but no handshake completes, two periods alternate: connections are kept for the limit, and then
- * not for {@link repeatedAttempts} timeouts. Returns whether this is the second one.
+ * With half of this, a few hundred clients that start at once abandon most of their handshakes. With more, the replacement
+ * would come after ioredis' default connect timeout.
  */
-export function isRetryWithoutProbesDue(
-  { sinceResponseMs, connectTimeoutMs }: ResponseTimes,
-  limitMs: number,
-): boolean {
-  return sinceResponseMs % (limitMs + repeatedAttempts * connectTimeoutMs) >= limitMs;
+const minWaitTimeouts = 8;
+
+/**
+ * When a pending handshake is replaced. The time between the response and its start is added to its wait, so each
+ * replacement waits about twice as long as the one before it.
+ */
+export function replacementTime(response: ProbeResponse, startedAt: number, timeoutMs: number): number {
+  if (response.finding === 'router') return Infinity;
+  return startedAt + minWaitTimeouts * timeoutMs + Math.max(0, startedAt - response.at);
 }

@@ -2,10 +2,9 @@ import { now } from '../../clock.ts';
 import { SwitchmasterError } from '../../errors.ts';
 import { connectDeadline, dial, type Endpoint } from '../dial.ts';
 import { RespSocket } from '../resp-socket.ts';
-import type { Path } from './decisions.ts';
-import { probe, type ProbeResult } from './probe.ts';
-
-type RecordProbe = (path: Path, result: ProbeResult) => Path;
+import { findingOf, replacementTime, type ProbeResponse } from './decisions.ts';
+import { logProbe } from './log.ts';
+import { probe } from './probe.ts';
 
 /** A TLS connection that is being opened. Once TCP has connected, a timeout ends only the wait for it. */
 export class Handshake {
@@ -15,11 +14,13 @@ export class Handshake {
    * its handshakes replies late too, and closing the socket then would repeat them without end.
    */
   keptSince: number | undefined;
+  /** From its own probe, or from that of an earlier handshake with the address. It ends the probes. */
+  response: ProbeResponse | undefined;
   readonly #dialing = new AbortController();
   readonly #result: Promise<RespSocket>;
   #socket: RespSocket | undefined;
   #hasFailed = false;
-  #path: Path = 'unknown';
+  #wasSilent = false;
   #timeout: SwitchmasterError | undefined;
   #peer: string | undefined;
   #rejectWait: ((error: Error) => void) | undefined;
@@ -52,11 +53,7 @@ export class Handshake {
   }
 
   /** Waits for up to the connect timeout. Resolves with `undefined` if a new connection would be ready sooner. */
-  async wait(
-    endpoint: Endpoint,
-    signal: AbortSignal,
-    recordProbe: RecordProbe,
-  ): Promise<RespSocket | undefined> {
+  async wait(endpoint: Endpoint, signal: AbortSignal): Promise<RespSocket | undefined> {
     const onAbort = (): void =>
       this.#rejectWait?.(new SwitchmasterError('CLOSED', 'The connection attempt was cancelled.'));
     let stopWaiting: (() => void) | undefined;
@@ -67,7 +64,7 @@ export class Handshake {
         this.#result.then(resolve, reject);
         if (signal.aborted) onAbort();
         else if (this.#timeout && !this.#socket)
-          stopWaiting = this.#waitAgain(endpoint, this.#timeout, recordProbe, () => resolve(undefined));
+          stopWaiting = this.#waitAgain(endpoint, this.#timeout, () => resolve(undefined));
       });
     } finally {
       stopWaiting?.();
@@ -83,17 +80,25 @@ export class Handshake {
   }
 
   /** Reports the timeout again after the same time. Returns a function that cancels the wait. */
-  #waitAgain(endpoint: Endpoint, timeout: Error, recordProbe: RecordProbe, onStuck: () => void): () => void {
+  #waitAgain(endpoint: Endpoint, timeout: Error, replace: () => void): () => void {
     const probing = new AbortController();
     const cancelTimeout = connectDeadline(endpoint.connectTimeoutMs, () => this.#rejectWait?.(timeout));
-    const onResult = (result: ProbeResult): void => {
-      this.#path = recordProbe(this.#path, result);
-      if (this.#path === 'stuck') onStuck();
-    };
-    if (this.#path !== 'router') void probe(endpoint, probing.signal, this.#peer).then(onResult);
+    if (!this.response) void this.#probe(endpoint, probing.signal, replace);
+    else if (now() >= replacementTime(this.response, this.startedAt, endpoint.connectTimeoutMs)) replace();
     return () => {
       cancelTimeout();
       probing.abort();
     };
+  }
+
+  async #probe(endpoint: Endpoint, signal: AbortSignal, replace: () => void): Promise<void> {
+    const result = await probe(endpoint, signal, this.#peer);
+    this.#wasSilent ||= result === 'silent';
+    if (result === 'silent' || result === 'inconclusive') return logProbe(endpoint, result);
+    const mayBeBalanced = endpoint.mayBeBalanced?.() === true;
+    const finding = findingOf({ result, wasSilent: this.#wasSilent, mayBeBalanced });
+    logProbe(endpoint, finding);
+    this.response = { at: now(), finding };
+    if (finding === 'stuck') replace();
   }
 }

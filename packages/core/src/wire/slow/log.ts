@@ -1,30 +1,30 @@
 import { debug } from '../../debug.ts';
 import { describeEndpoint, type Endpoint } from '../dial.ts';
 import { RespSocket } from '../resp-socket.ts';
-import type { Handshake } from './handshake.ts';
-import type { ProbeResult } from './probe.ts';
+import type { Finding } from './decisions.ts';
 
 /* The lines of this folder for `NODE_DEBUG=switchmaster`. */
 
 const closeReasons = {
   abandoned: 'Its caller has stopped waiting.',
   limit: 'Its time is up.',
-  probe: 'A new connection has responded sooner.',
+  probe: 'A new connection may reach a quicker server.',
   user: 'The next attempt has another user.',
   discarded: 'The master has changed, or its connections are stale.',
 } as const;
 
 export type CloseReason = keyof typeof closeReasons;
 
-const probeFindings: Readonly<Record<ProbeResult | 'router', string>> = {
+const probeFindings: Readonly<Record<Finding | 'inconclusive' | 'silent', string>> = {
   inconclusive: 'It has responded, but too late to show anything.',
   silent: 'It has not responded in time.',
   router: 'It has responded, but that may have been a router.',
-  moved: 'It leads to another machine now.',
-  responded: 'It has responded sooner than the earlier connection.',
+  suspect: 'It has responded, but that may have been a load balancer.',
+  stuck: 'It responds again, or leads to another machine now.',
 };
 
-type Kept = Handshake | RespSocket;
+/** A handshake, or its socket. */
+type Kept = { readonly isDone: boolean } | RespSocket;
 
 export function logKeep(connection: Kept, endpoint: Endpoint, forMs: number): void {
   debug?.(`keep ${describe(connection, endpoint)} for up to ${Math.round(forMs)} ms`);
@@ -38,7 +38,7 @@ export function logGiveUp(connection: Kept, endpoint: Endpoint, reason: CloseRea
   debug?.(`give up ${describe(connection, endpoint)}: ${closeReasons[reason]}`);
 }
 
-export function logProbe(endpoint: Endpoint, finding: ProbeResult | 'router'): void {
+export function logProbe(endpoint: Endpoint, finding: keyof typeof probeFindings): void {
   debug?.(`probe ${describeEndpoint(endpoint)}: ${probeFindings[finding]}`);
 }
 

@@ -4,21 +4,21 @@ import { dial, peerOf, type Endpoint } from '../dial.ts';
 /** The fatal TLS alert `user_canceled`. A server closes the connection when it reads it, without using its key. */
 const cancelAlert = Buffer.from([0x15, 0x03, 0x01, 0x00, 0x02, 0x02, 0x5a]);
 
-/** The least time that an earlier handshake or reply gets to complete after the server has responded. */
+/** The least time that an earlier handshake gets to complete after the server has responded. */
 const minGraceMs = 100;
 
 /**
  * - `silent`: the address has not responded, or a local error has prevented the connection.
- * - `responded`: it has, and the earlier handshake or reply is still pending after the grace period.
+ * - `responded`: it has, and the earlier handshake is still pending after the grace period.
  * - `moved`: the same, and the response has come from another IP address or port than `earlierPeer`.
  * - `inconclusive`: it has, but the wait has ended during the grace period.
  */
 export type ProbeResult = 'silent' | 'responded' | 'moved' | 'inconclusive';
 
 /**
- * Opens a TCP connection that costs the server no handshake. Abort `signal` when the wait for an earlier handshake or reply
- * ends. A server handles connections in order. So if the address responds first, the earlier connection is stuck or leads
- * to another server, unless a router has responded.
+ * Opens a TCP connection that costs the server no handshake. Abort `signal` when the wait for an earlier handshake ends. A
+ * server handles connections in order. So if the address responds first, the earlier connection is stuck or leads to another
+ * server, unless a router has responded.
  */
 export async function probe(
   endpoint: Endpoint,

@@ -6,8 +6,8 @@ import { compareAttempts, factsOf, type Attempt } from './attempt.ts';
 import { continuing, isAbandoned, keeping, outlastsTimeout } from './decisions.ts';
 import { Handshake } from './handshake.ts';
 import { logContinue, logGiveUp, logKeep, type CloseReason } from './log.ts';
+import { ProbeResponses } from './probe-responses.ts';
 import { ServerDelays } from './server-delays.ts';
-import { SlowBackends } from './slow-backends.ts';
 import { maxWaitMs } from './slowness.ts';
 
 /*
@@ -23,20 +23,17 @@ import { maxWaitMs } from './slowness.ts';
  *    in time resets. Late ones do not count.
  * 3. A monitor's socket is closed only by an attempt that checks for a dead connection, because that check also closes the
  *    clients' sockets. So it gets one more attempt where another socket would be closed.
- * 4. Each retry of a handshake probes the address (`probe.ts`). A response after a silent probe shows that the path works
- *    again, so the handshake is replaced. A response from another machine counts as in rule 6. Any other may come from a
- *    router, and ends the probes. If no handshake completes within 30 s of a response, nothing is kept for five timeouts.
- * 5. A connection that no attempt can continue on is closed.
+ * 4. Each retry of a handshake probes the address (`probe.ts`), until a probe gets a response. The handshake is replaced at
+ *    once if an earlier probe had none, or if another machine has responded. Any other response may come from a router.
+ * 5. After such a replacement, or any response from what may be a load balancer, a handshake is replaced after eight timeouts.
+ *    Each further one waits about twice as long, until one completes. So the handshakes become rarer, and a queue drains.
+ * 6. A connection that no attempt can continue on is closed.
  *
  * Where the address may be a load balancer, a new connection can reach a healthy server. So there:
  *
- * 6. A response to the first probe replaces the handshake too, but only once in 30 s. After any replacement, nothing is
- *    kept for five timeouts (`slow-backends.ts`).
- * 7. A slow reply causes a probe too. If that gets a response first, the waiting sockets are closed at their timeouts. This
- *    also happens only once in 30 s.
- * 8. A first reply gets extra time only after a slow handshake or a long silence. This applies to every sentinel too.
- * 9. A socket that is 30 s old gets no extra time.
- * 10. Another caller may continue a pending handshake, but not a socket.
+ * 7. A first reply gets extra time only after a slow handshake or a long silence. This applies to every sentinel too.
+ * 8. A socket that is 30 s old gets no extra time.
+ * 9. Another caller may continue on a connection only while its handshake or a reply is pending.
  */
 
 /** The endpoint of a caller that retries by itself. */
@@ -60,14 +57,13 @@ export class SlowConnections {
   /** The handshakes that an attempt is waiting for. */
   readonly #awaited = new Map<Handshake, Endpoint>();
   readonly #delays = new ServerDelays();
-  readonly #slowBackends: SlowBackends;
+  readonly #responses = new ProbeResponses();
   readonly #closing: AbortSignal;
   readonly #limitMs: number;
 
   constructor(closing: AbortSignal, limitMs: number = maxWaitMs) {
     this.#closing = closing;
     this.#limitMs = limitMs;
-    this.#slowBackends = new SlowBackends(limitMs);
     closing.addEventListener('abort', () => [...this.#entries].forEach(destroy));
   }
 
@@ -92,11 +88,6 @@ export class SlowConnections {
     this.#delays.recordCommand(socket, endpoint);
   }
 
-  /** For a request whose timeout would keep the socket. Call the result when the request has ended. */
-  watchReply(endpoint: Endpoint): (() => void) | undefined {
-    return endpoint.mayBeBalanced?.() ? this.#slowBackends.watchReply(endpoint) : undefined;
-  }
-
   wasSlow(endpoint: Endpoint): boolean {
     return now() - this.#delays.lastSlowAt(endpoint) < this.#limitMs;
   }
@@ -106,8 +97,7 @@ export class SlowConnections {
     if (connection.isClosed || this.#closing.aborted) return connection.destroy();
     connection.keptSince ??= now();
     const keptMs = now() - connection.keptSince;
-    const isBackendSlow = this.#slowBackends.has(attempt.endpoint);
-    const decision = keeping({ ...factsOf(connection, attempt), keptMs, isBackendSlow }, this.#limitMs);
+    const decision = keeping({ ...factsOf(connection, attempt), keptMs }, this.#limitMs);
     if (decision.action === 'close') {
       logGiveUp(connection, attempt.endpoint, decision.reason);
       return connection.destroy();
@@ -162,27 +152,35 @@ export class SlowConnections {
   #startHandshake(endpoint: Endpoint): Handshake {
     const handshake = new Handshake(endpoint, (socket) => {
       this.#delays.recordWait(endpoint, handshake.startedAt);
-      this.#slowBackends.recordCompletedHandshake(endpoint);
-      socket.onReply = (sentAt) => this.#delays.recordReply(endpoint, sentAt);
+      this.#responses.recordCompletedHandshake(endpoint);
+      socket.onReply = (sentAt) => {
+        this.#delays.recordReply(endpoint, sentAt);
+        this.#closeIfAbandoned(socket);
+      };
       // Until its first reply, a dropped connection looks like a slow one. So that reply must not wait for the next attempt.
       if (!this.#awaited.has(handshake)) socket.ping();
-      for (const entry of this.#entries) if (entry.connection === handshake) destroyIfAbandoned(entry);
+      this.#closeIfAbandoned(handshake);
     });
+    handshake.response = this.#responses.get(endpoint);
     return handshake;
+  }
+
+  #closeIfAbandoned(connection: Handshake | RespSocket): void {
+    for (const entry of this.#entries) if (entry.connection === connection) destroyIfAbandoned(entry);
   }
 
   async #await(handshake: Handshake, attempt: Attempt): Promise<RespSocket | undefined> {
     const { endpoint, signal } = attempt;
     this.#awaited.set(handshake, endpoint);
     try {
-      return await handshake.wait(endpoint, signal, (path, result) =>
-        this.#slowBackends.recordHandshakeProbe(endpoint, path, result),
-      );
+      return await handshake.wait(endpoint, signal);
     } catch (error) {
       this.keep(handshake, attempt);
       throw error;
     } finally {
       this.#awaited.delete(handshake);
+      if (handshake.response && !handshake.isDone)
+        this.#responses.recordFailedAttempt(endpoint, handshake.response);
     }
   }
 }

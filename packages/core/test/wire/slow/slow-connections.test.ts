@@ -227,24 +227,11 @@ describe('behind a load balancer', () => {
 
   it('a handshake with a hung server is given up as soon as the address leads to a healthy one', async () => {
     const { open, relay } = await start({ isStalled: true });
-    await handshakeTimesOut(open, balanced);
-    await until(() => relay.handshakes === 1);
+    for (let count = 0; count < 20 && relay.probes === 0; count++) await handshakeTimesOut(open, balanced);
     relay.isStalled = false;
     await works(open, balanced);
     await until(() => relay.open === 1);
     expect(relay.handshakes).toBe(2);
-  });
-
-  it('a handshake is repeated after that, because the probe may have had the turn of the healthy server', async () => {
-    const { open, relay } = await start({ isStalled: true });
-    await handshakeTimesOut(open, balanced);
-    await until(() => relay.handshakes === 1);
-    relay.isStalled = false;
-    await works(open, balanced);
-    relay.isStalled = true;
-    await handshakeTimesOut(open, balanced);
-    await until(() => relay.handshakes === 3);
-    await eventually(() => expect(relay.open).toBe(1));
   });
 
   it('the socket of a caller that has given up serves nobody else once it is ready', async () => {
@@ -264,7 +251,6 @@ describe('behind a load balancer', () => {
     await eventually(() => expect([relay.handshakes, relay.open]).toEqual([1, 1]));
   });
 
-  /** Long enough for a probe and the time after it. */
   const patient = { ...balanced, commandTimeoutMs: 800 };
 
   async function afterSlowHandshake(
@@ -281,31 +267,27 @@ describe('behind a load balancer', () => {
     return await opening;
   }
 
-  it('a late reply is awaited while new connections get no response, with one probe for all requests', async () => {
+  it('a late reply is awaited although a new connection would get a response, as from a router', async () => {
     const { open, relay, node } = await start();
-    node.hang('role');
-    const connection = await afterSlowHandshake(open, relay);
-    relay.isStalled = true;
-    await Promise.allSettled([connection.request('ROLE'), connection.request('PING')]);
-    expect(relay.probes).toBeLessThan(2);
-    node.resume();
-    await works(open);
-    expect(relay.handshakes).toBe(1);
-  });
-
-  it('a late reply is given up once if a new connection responds sooner, as a paused server does', async () => {
-    const { open, relay, node } = await start();
+    relay.onProbe = 'close';
     node.hang('role');
     const connection = await afterSlowHandshake(open, relay);
     await expect(connection.request('ROLE')).rejects.toMatchObject({ code: 'TIMED_OUT' });
-    // On a busy machine, a probe can miss the timeout.
-    for (let count = 0; count < 10 && relay.handshakes === 1; count++) await roleTimesOut(open, patient);
-    expect(relay.handshakes).toBe(2);
-    const { probes } = relay;
-    // Another caller does not continue on the socket of the last attempt.
-    const next = await afterSlowHandshake(open, relay, new AbortController().signal);
-    await expect(next.request('ROLE')).rejects.toMatchObject({ code: 'TIMED_OUT' });
-    expect(relay.probes).toBe(probes);
+    node.resume();
+    await works(open, balanced);
+    expect(relay.handshakes).toBe(1);
+  });
+
+  it('the socket of a caller that has given up serves the next one while its reply is pending', async () => {
+    const { open, relay, node } = await start();
+    const caller = new AbortController();
+    node.hang('role');
+    const request = (await afterSlowHandshake(open, relay, caller.signal)).request('ROLE');
+    caller.abort(new DOMException('The timeout expired.', 'TimeoutError'));
+    await expect(request).rejects.toMatchObject({ code: 'CLOSED' });
+    const next = await open(balanced);
+    node.resume();
+    expect([await next.request('PING'), relay.handshakes]).toEqual(['PONG', 1]);
   });
 
   it('a connection that is older than the limit is closed at a timeout', async () => {

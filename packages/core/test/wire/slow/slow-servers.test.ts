@@ -453,6 +453,19 @@ describe('without Sentinel', () => {
     expect(relay.handshakes).toBe(handshakes);
   });
 
+  it('a queue of handshakes drains behind a router that answers every probe', async () => {
+    const { master } = await startTlsFakes();
+    const relay = await StallingRelay.start(master, { isStalled: false });
+    Object.assign(relay, { onProbe: 'close', handshakeMs: 250 });
+    // Different timeouts keep the resolvers from sharing their connections.
+    const resolvers = [300, 301, 302, 303, 304, 305].map((timeoutMs) =>
+      startResolver({ nodes: [relay.address], connectTimeoutMs: timeoutMs, refreshIntervalMs: 600_000 }),
+    );
+    await Promise.all(resolvers.map((resolver) => resolver.master(within(25_000))));
+    // Each needs one for its poll and one for its monitor. On a busy machine, a late probe can cause a replacement.
+    expect(relay.handshakes).toBeLessThanOrEqual(4 * resolvers.length);
+  });
+
   it('a hung master is left when its address leads to the next one', async () => {
     const { master } = await startTlsFakes();
     const relay = await StallingRelay.start(master);

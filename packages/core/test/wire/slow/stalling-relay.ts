@@ -1,4 +1,5 @@
 import { connect, type Socket } from 'node:net';
+import { setTimeout } from 'node:timers/promises';
 import type { Address } from '@switchmaster/testing';
 import { onTestFinished } from 'vitest';
 import { addressOnly, startServer } from '../../support/index.ts';
@@ -14,14 +15,17 @@ export class StallingRelay {
   probes = 0;
   /** While set, new connections get no response. */
   isStalled = false;
-  /** While set, each connection inverts `isStalled`, as with round robin over a hung server and a healthy one. */
-  alternates = false;
+  /** Each connection takes the first of these turns, which then becomes the last, as with round robin. */
+  turns: ('hung' | 'healthy')[] = [];
+  /** Handshakes wait in one queue, in which each takes this long, even if its client has left. */
+  handshakeMs = 0;
   /** A router closes a probe without asking the server, and a proxy may wait for more data. */
   onProbe: 'forward' | 'close' | 'ignore' = 'forward';
   readonly #to: Address;
   readonly #open = new Set<Socket>();
   readonly #drops: (() => void)[] = [];
   readonly #stalled: (() => void)[] = [];
+  #queue = Promise.resolve();
 
   private constructor(to: Address) {
     this.#to = addressOnly(to);
@@ -66,9 +70,13 @@ export class StallingRelay {
       if (this.onProbe === 'close') socket.destroy();
       if (this.onProbe !== 'forward') return;
     }
-    if (this.isStalled) this.#stalled.push(() => this.#forward(socket, first));
-    else this.#forward(socket, first);
-    if (this.alternates) this.isStalled = !this.isStalled;
+    const turn = this.turns.shift();
+    if (turn) this.turns.push(turn);
+    const forward = (): void => this.#forward(socket, first);
+    if (turn ? turn === 'hung' : this.isStalled) this.#stalled.push(forward);
+    else if (this.handshakeMs === 0) forward();
+    else
+      this.#queue = this.#queue.then(() => setTimeout(this.handshakeMs, null, { ref: false })).then(forward);
   }
 
   #forward(socket: Socket, first: Buffer): void {

@@ -112,11 +112,11 @@ describe('a stuck handshake', () => {
 
   it('is repeated without probes after the limit, because only the probes may reach the healthy server', async () => {
     const { open, relay } = await start({ isStalled: true, limitMs: 900 });
-    relay.alternates = true;
+    relay.turns = ['hung', 'healthy'];
     expect(await connectsWithin(25, open)).toBe(true);
   });
 
-  it('is repeated without probes at once if a name alternates between two machines', async () => {
+  it('is repeated without probes if a name alternates between two machines', async () => {
     const { open, relay, node } = await start({ isStalled: true });
     let turn = 0;
     // Error messages map the address too, so only the connections count as turns.
@@ -131,35 +131,56 @@ describe('a stuck handshake', () => {
     expect(await connectsWithin(25, open, { mapAddress, lookup })).toBe(true);
   });
 
-  /** Lets a handshake time out, and completes it only after the probe of the next attempt has had a response. */
-  async function handshakesAfterProbe(open: Open, relay: StallingRelay, changes = {}): Promise<number> {
-    const { handshakes, probes } = relay;
-    await handshakeTimesOut(open, changes);
-    const working = works(open, changes);
-    await until(() => relay.probes > probes);
+  it('is repeated without probes although a replica has completed a handshake meanwhile', async () => {
+    const { open, relay } = await start();
+    // The first healthy server stands for the master, whose turn the probe takes.
+    relay.turns = ['hung', 'healthy', 'healthy'];
+    await connectsWithin(25, open, balanced);
+    const { probes } = relay;
+    relay.turns = ['hung'];
+    await connectsWithin(3, open, balanced);
+    expect(relay.probes).toBe(probes);
+  });
+
+  /** Lets a handshake time out, and gives the next attempt up after a router has answered its probe. */
+  async function probeRouter(open: Open, relay: StallingRelay, changes = {}): Promise<void> {
+    const caller = new AbortController();
+    relay.onProbe = 'close';
+    await handshakeTimesOut(open, changes, caller.signal);
+    const attempt = open(changes, caller.signal);
+    await until(() => relay.probes > 0);
     // Leaves time for a second handshake. No event marks its absence.
     await setTimeout(400);
-    relay.resume();
-    await working;
-    return relay.handshakes - handshakes;
+    caller.abort(new DOMException('The timeout expired.', 'TimeoutError'));
+    await expect(attempt).rejects.toThrow('cancelled');
   }
 
   it('is not assumed if the first probe gets a response, which may come from a router', async () => {
     const { open, relay } = await start({ isStalled: true });
-    relay.onProbe = 'close';
-    expect(await handshakesAfterProbe(open, relay)).toBe(1);
+    await probeRouter(open, relay);
+    for (let count = 0; count < 10; count++) await handshakeTimesOut(open);
+    expect(relay.handshakes).toBe(1);
   });
 
-  it('is assumed only once if that happens behind a load balancer', async () => {
+  it('is replaced more and more rarely if that happens behind a load balancer', async () => {
     const { open, relay } = await start({ isStalled: true });
-    const connectTimeoutMs = 400;
-    relay.onProbe = 'close';
-    await handshakeTimesOut(open, balanced);
-    await expect(open({ ...balanced, connectTimeoutMs })).rejects.toThrow('no TLS handshake');
-    expect(relay.handshakes).toBe(2);
-    // For this long, no connection is kept.
-    await setTimeout(5 * connectTimeoutMs);
-    expect(await handshakesAfterProbe(open, relay, balanced)).toBe(1);
+    await probeRouter(open, relay, balanced);
+    expect(relay.handshakes).toBe(1);
+    const startedAt = performance.now();
+    while (relay.handshakes < 5) await handshakeTimesOut(open, balanced);
+    // Three handshakes have had about 8, 16 and 32 timeouts or more.
+    expect(performance.now() - startedAt).toBeGreaterThan(50 * short);
+  });
+
+  it('is probed again once the address has worked for a timeout', async () => {
+    const { open, relay } = await start({ isStalled: true });
+    await probeRouter(open, relay, balanced);
+    relay.resume();
+    await until(() => relay.open === 0);
+    await setTimeout(2 * short);
+    relay.isStalled = true;
+    for (let count = 0; count < 20 && relay.probes === 1; count++) await handshakeTimesOut(open, balanced);
+    expect(relay.probes).toBeGreaterThan(1);
   });
 });
 
@@ -178,7 +199,7 @@ describe('a socket that no attempt can continue on is closed', () => {
   });
 
   it.each(['before', 'after'])(
-    'behind a load balancer, if its caller gives up %s the timeout',
+    'behind a load balancer, at its reply, if its caller has given up %s the timeout',
     async (when) => {
       const { open, relay, node } = await start({ isStalled: true, limitMs: 600_000 });
       const caller = new AbortController();
@@ -192,6 +213,7 @@ describe('a socket that no attempt can continue on is closed', () => {
       const request = connection.request('ROLE').catch(() => {});
       if (when === 'after') await request;
       caller.abort(new DOMException('The timeout expired.', 'TimeoutError'));
+      node.resume();
       await eventually(() => expect(relay.open).toBe(0));
     },
   );
