@@ -7,7 +7,7 @@ import { portOf } from './support.ts';
 
 const { ca, cert, key } = selfSignedCertificate();
 const tls = { ca, cert, key };
-const refusal = /^-ERR switchmaster: The server demands no password.*--listen-ca.*--lend-credentials/;
+const refusal = /^-ERR switchmaster: The server requires no password.*--listen-ca.*--lend-credentials/;
 let open: Cluster;
 let withPassword: Cluster;
 
@@ -51,7 +51,7 @@ it.each([
 ])('refuses a client of a TLS listener that %s', async (_, listener) => {
   const proxy = await start(open, { tls }, { tls: listener });
   using client = await connectRedis({ ...portOf(proxy.address), ca });
-  await expect(client.command('PING')).rejects.toThrow(/demands no password|closed/);
+  await expect(client.command('PING')).rejects.toThrow(/requires no password|closed/);
   expect(proxy.stats).toMatchObject({ refused: 1, commands: 0 });
 });
 

@@ -131,9 +131,11 @@ export class LoopbackConnection {
     );
     const client = await GlideClient.createClient(config);
     if (!config.addressResolver || this.#streams.length > 0) return client;
-    // If its `addressResolver` fails, GLIDE connects to the configured address.
     client.close();
-    throw new SwitchmasterError('TIMED_OUT', 'GLIDE did not connect through the adapter. Retry the command.');
+    throw new SwitchmasterError(
+      'TIMED_OUT',
+      "GLIDE's call of `addressResolver` failed, so it connected directly to the master and would miss a failover. Retry the command.",
+    );
   }
 
   /** This precedes the wait for a master, which may reject a resolver without the certificate. */

@@ -21,7 +21,7 @@ export async function checkRoleOrDeadSocket(
   endpoint: Endpoint,
   signal: AbortSignal,
 ): Promise<RoleCheck> {
-  // A second handshake would only add to a slow server's load. The last attempt on this socket has the check.
+  // A second handshake would only add to a slow server's load. So the check waits for the poll whose timeout closes this socket.
   if (connection.outlastsTimeout) return { role: await queryRole(connection, endpoint), isDead: false };
   let isPending = true;
   const pending = queryRole(connection, endpoint).finally(() => {

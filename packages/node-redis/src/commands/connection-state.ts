@@ -19,7 +19,7 @@ export class ConnectionState implements TransactionOwner {
   connection = 0;
   /** The number of failovers that may have lost a write of this client while its stream stayed open. */
   lossyMoves = 0;
-  /** How often node-redis has begun to write to its socket. `ClientLink` counts, so that a `QueuedCommand` can detect its write. */
+  /** How often node-redis has begun to write to its socket. A command that it reads after this has changed is being sent. */
   batches = 0;
   readonly #client: Client;
   readonly #library: Library;

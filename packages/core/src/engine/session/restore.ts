@@ -70,7 +70,7 @@ export function nextAttempt({ connection: { dial }, session, refusal }: Restore)
 export function restoreError({ name, error }: NonNullable<Restore['refusal']>): SwitchmasterError {
   if (name === 'RESET') {
     const message =
-      "The server demands no password, so this client would use the proxy's certificate without any proof of its own. Set a password on the server, require client certificates with --listen-ca (`tls.ca` and `tls.requestCert`), or allow it with --lend-credentials (`lendCredentials`).";
+      "The server requires no password, so the proxy's certificate would give access to a client that has not authenticated. Set a password on the server, require client certificates with --listen-ca (`tls.ca` and `tls.requestCert`), or allow it with --lend-credentials (`lendCredentials`).";
     return new SwitchmasterError('AUTH_REFUSED', message);
   }
   // Include only the error code: an "unknown command" error echoes the arguments, which may contain a password.

@@ -45,6 +45,7 @@ async function listen({ count }: Messages, session: ProgramSession): Promise<unk
   session.destroyExtra(subscriber);
   const isInOrder = received.every((number, i) => i === 0 || number > (received[i - 1] ?? 0));
   // The program's own client got the error, and may have lost its `WATCH` or its database.
-  if (isInOrder && stillReceives && failed > 0) throw new Error('some messages could not be published');
+  if (isInOrder && stillReceives && failed > 0)
+    throw new Error(`${failed} of the messages could not be published`);
   return { isInOrder, stillReceives };
 }
