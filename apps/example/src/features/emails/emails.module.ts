@@ -3,8 +3,8 @@ import { Module } from '@nestjs/common';
 import { getRedisToken, SwitchmasterModule } from '@switchmaster/nestjs';
 import { ioredis } from '@switchmaster/nestjs/ioredis';
 import type { Redis } from 'ioredis';
-import { EmailsProcessor } from './emails.processor.js';
-import { EmailsService } from './emails.service.js';
+import { EmailsProcessor } from './emails.processor.ts';
+import { EmailsService } from './emails.service.ts';
 
 @Module({
   imports: [

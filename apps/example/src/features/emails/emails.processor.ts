@@ -1,7 +1,7 @@
 import { OnWorkerEvent, Processor, WorkerHost } from '@nestjs/bullmq';
 import { Logger } from '@nestjs/common';
 import type { Job } from 'bullmq';
-import type { WelcomeEmail } from './emails.service.js';
+import type { WelcomeEmail } from './emails.service.ts';
 
 @Processor('emails', { concurrency: 10 })
 export class EmailsProcessor extends WorkerHost {

@@ -1,6 +1,6 @@
 import { CACHE_MANAGER, type Cache, CacheInterceptor } from '@nestjs/cache-manager';
 import { Controller, Get, Inject, Param, Put, UseInterceptors } from '@nestjs/common';
-import { type Quote, QuotesService } from './quotes.service.js';
+import { type Quote, QuotesService } from './quotes.service.ts';
 
 /** Reads are cached, and an update invalidates its cache entry. */
 @Controller('quotes')

@@ -5,8 +5,8 @@ import type { Resolver } from '@switchmaster/core';
 import { getRedisToken, getResolverToken, SwitchmasterModule } from '@switchmaster/nestjs';
 import { ioredis } from '@switchmaster/nestjs/ioredis';
 import type { Redis } from 'ioredis';
-import { QuotesController } from './quotes.controller.js';
-import { QuotesService } from './quotes.service.js';
+import { QuotesController } from './quotes.controller.ts';
+import { QuotesService } from './quotes.service.ts';
 
 @Module({
   imports: [
