@@ -116,6 +116,17 @@ test('the card says that a dead master cannot be replaced without a majority of 
   expect(await dashboard.account()).not.toContain('Clients keep writing');
 });
 
+test('a lane that cannot connect says when it has given up, and can be switched on again', async () => {
+  const row = page.locator('[data-lane=node-redis]');
+  await dashboard.toggle('node-redis', 'off');
+  await dashboard.toggle('node-redis', 'on');
+  await row.getByText('Connecting…').waitFor();
+  await row.getByText(/^Gave up connecting\. .* Last error: \w/).waitFor();
+  expect(await row.getByRole('switch').isChecked()).toBe(false);
+  await dashboard.toggle('node-redis', 'on');
+  await row.getByText('Connecting…').waitFor();
+});
+
 test('the browser reports no errors', () => {
   expect(errors).toEqual([]);
 });

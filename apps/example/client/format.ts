@@ -1,4 +1,4 @@
-import type { Totals } from '../src/page/messages.ts';
+import type { LaneState, Totals } from '../src/page/messages.ts';
 
 const numbers = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
 
@@ -20,6 +20,13 @@ export function formatDowntime(ms: number): string {
 /** Why a lane's writes have failed, or an empty string. */
 export function formatFailure({ lastFailure }: Totals): string {
   return lastFailure === undefined ? '' : `Last error: ${lastFailure}`;
+}
+
+/** Why a lane that was switched on is not running, or an empty string. */
+export function formatConnection({ enabled, runningSince, startFailure }: LaneState): string {
+  if (startFailure !== null)
+    return `Gave up connecting. Switch it on to try again. Last error: ${startFailure}`;
+  return enabled && runningSince === null ? 'Connecting…' : '';
 }
 
 /** `14:03:22.071`, in the browser's time zone. */

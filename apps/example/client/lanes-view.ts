@@ -2,7 +2,7 @@ import type { LaneName, LaneState, Verdict } from '../src/page/messages.ts';
 import type { Model } from './model.ts';
 import { setLane } from './api.ts';
 import { type Attributes, html, setText } from './dom.ts';
-import { formatFailure } from './format.ts';
+import { formatConnection, formatFailure } from './format.ts';
 import { cellText, columns, type Period, totalsOf } from './lane-columns.ts';
 
 /**
@@ -121,7 +121,7 @@ function laneRow(
       const totals = totalsOf(lane, period, verdict);
       toggle.checked = enabled;
       element.classList.toggle('off', !enabled);
-      setText(failure, formatFailure(totals));
+      setText(failure, formatConnection(lane) || formatFailure(totals));
       // Do not overwrite the field while the user is typing.
       if (document.activeElement !== rate) rate.value = String(ratePerSecond);
       columns.forEach((column, i) => {

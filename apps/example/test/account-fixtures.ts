@@ -12,6 +12,7 @@ export function laneState(overrides: Partial<LaneState> = {}, sinceFault: Partia
     kind: 'writes',
     enabled: true,
     runningSince: overrides.enabled === false ? null : 0,
+    startFailure: null,
     ratePerSecond: 100,
     maxPending: 1000,
     totals: none,

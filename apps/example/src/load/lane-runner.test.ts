@@ -110,6 +110,25 @@ test('stop() during connection closes the client once it has connected', async (
   expect(runner.enabled).toBe(false);
 });
 
+test('a lane whose client gives up is off, and has the reason until it is started again', async () => {
+  const start = (): Promise<RunningWorkload> =>
+    new Promise((_, reject) => setTimeout(reject, 30_000, new Error('No master.')));
+  const runner = new LaneRunner(
+    title,
+    { kind: 'writes', ratePerSecond: 10, maxPending: 60, start },
+    recorder,
+  );
+  void runner.start();
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(runner.state()).toMatchObject({ enabled: false, startFailure: 'No master.' });
+  void runner.start();
+  expect(runner.state()).toMatchObject({ enabled: true, startFailure: null });
+  // The user has ended this attempt, so its failure is not reported.
+  runner.stop();
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(runner.state()).toMatchObject({ enabled: false, startFailure: null });
+});
+
 /** Verifies writes given as `[milliseconds from now, survived]`, after a fault that happens now. */
 async function afterVerifying(writes: readonly (readonly [number, boolean])[]): Promise<LaneRunner> {
   const start = async (): Promise<RunningWorkload> => ({ operate: async () => {}, close: () => {} });

@@ -43,6 +43,7 @@ export class LaneRunner {
   #sampled = emptySample();
   #ratePerSecond: number;
   #run: Run | undefined;
+  #startFailure: string | null = null;
   #lastVerifiedAt: number | null = null;
 
   constructor(info: LaneInfo, workload: Workload, recorder: LaneRecorder) {
@@ -65,11 +66,12 @@ export class LaneRunner {
     this.#ratePerSecond = rate;
   }
 
-  /** Resolves when the client is connected. */
+  /** Resolves when the client has connected, or has given up. In that case, the state has the reason. */
   async start(): Promise<void> {
     if (this.#run) return;
     const run: Run = {};
     this.#run = run;
+    this.#startFailure = null;
     try {
       const work = await this.#workload.start({
         writeLog: this.writeLog,
@@ -82,8 +84,9 @@ export class LaneRunner {
       this.#counters.recordStart();
       this.#pacer.start();
     } catch (error) {
-      if (this.#run === run) this.#run = undefined;
-      throw error;
+      if (this.#run !== run) return;
+      this.#run = undefined;
+      this.#startFailure = error instanceof Error ? error.message : String(error);
     }
   }
 
@@ -130,6 +133,7 @@ export class LaneRunner {
       maxPending,
       enabled,
       runningSince: this.#run?.connectedAt ?? null,
+      startFailure: this.#startFailure,
       ratePerSecond: this.#ratePerSecond,
       unverifiedSince: this.writeLog.since,
       lastVerifiedAt: this.#lastVerifiedAt,

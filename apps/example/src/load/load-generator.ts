@@ -1,6 +1,5 @@
-import { once } from 'node:events';
 import { CACHE_MANAGER, type Cache } from '@nestjs/cache-manager';
-import { ConflictException, Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
 import type { Resolver } from '@switchmaster/core';
 import { InjectResolver } from '@switchmaster/nestjs';
 import type { Keyv } from 'keyv';
@@ -18,7 +17,6 @@ import { type LaneInterval, LaneRunner } from './lane-runner.ts';
 const sampleMs = 250;
 /** An interval this long contains a stall of more than half a second. */
 const stalledIntervalMs = 750;
-const connectTimeoutMs = 10_000;
 
 interface LoadOptions {
   /** The URL of the application. */
@@ -78,7 +76,7 @@ export class LoadGenerator implements OnModuleDestroy {
     this.#url = url;
     for (const runner of this.runners) runner.ratePerSecond = ratePerSecond;
     const selected = this.runners.filter(({ info }) => info.ours || baselines);
-    await Promise.all(selected.map((runner) => startIfPossible(runner)));
+    await Promise.all(selected.map((runner) => runner.start()));
     // Loading a client library stalls the lanes that are already running, so measure from here on.
     for (const runner of selected) runner.endStartup();
     this.#sampledAt = performance.now();
@@ -90,25 +88,13 @@ export class LoadGenerator implements OnModuleDestroy {
     for (const runner of this.runners) runner.stop();
   }
 
-  /** Applies a change. Enabling a lane waits until its client has connected. */
-  async change(runner: LaneRunner, { enabled, ratePerSecond }: LaneRequest): Promise<LaneState> {
+  /** Applies a change. It does not wait for a client to connect, which takes indefinitely without a master. */
+  change(runner: LaneRunner, { enabled, ratePerSecond }: LaneRequest): LaneState {
     if (ratePerSecond !== undefined) runner.ratePerSecond = ratePerSecond;
     if (enabled === false) runner.stop();
-    if (enabled === true) await this.#startWithTimeout(runner);
+    if (enabled === true) void runner.start();
     this.changes.next();
     return runner.state();
-  }
-
-  /** Without a master, a client may take indefinitely to connect. */
-  async #startWithTimeout(runner: LaneRunner): Promise<void> {
-    const { title } = runner.info;
-    const signal = AbortSignal.timeout(connectTimeoutMs);
-    const timeout = once(signal, 'abort').then(() => {
-      throw new Error(`${title} did not connect within ${connectTimeoutMs / 1000} s. It keeps trying.`);
-    });
-    await Promise.race([runner.start(), timeout]).catch((cause: unknown) => {
-      throw new ConflictException(cause instanceof Error ? cause.message : String(cause), { cause });
-    });
   }
 
   recordFault(): void {
@@ -131,15 +117,5 @@ export class LoadGenerator implements OnModuleDestroy {
       lanes: this.runners.map((runner) => runner.sample()),
     });
     this.#sampledAt = now;
-  }
-}
-
-/** A lane whose library fails to load stays disabled. */
-async function startIfPossible(runner: LaneRunner): Promise<void> {
-  try {
-    await runner.start();
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    process.stderr.write(`Lane ${runner.info.title} is disabled: ${reason}\n`);
   }
 }

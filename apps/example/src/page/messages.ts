@@ -78,6 +78,8 @@ export interface LaneState {
   readonly enabled: boolean;
   /** When the lane began to start operations, or `null` while it is off or connecting. */
   readonly runningSince: number | null;
+  /** Why the lane has switched itself off instead of connecting, or `null` if it has not. */
+  readonly startFailure: string | null;
   /** Operations started per second. */
   readonly ratePerSecond: number;
   /** The lane pauses while this many operations are pending. */

@@ -45,10 +45,10 @@ export class PageController {
 
   @Post('lanes/:lane')
   @HttpCode(200)
-  async lane(@Param('lane') name: string, @Body() body: unknown): Promise<LaneState> {
+  lane(@Param('lane') name: string, @Body() body: unknown): LaneState {
     const runner = this.#load.runners.find(({ info }) => info.name === name);
     const names = this.#load.runners.map(({ info }) => info.name).join(', ');
     if (!runner) throw new NotFoundException(`Unknown lane '${name}'. Expected one of ${names}.`);
-    return await this.#load.change(runner, parseLaneRequest(body));
+    return this.#load.change(runner, parseLaneRequest(body));
   }
 }
