@@ -12,9 +12,12 @@ export function formatDuration(ms: number): string {
   return `${formatCount(ms)} ms`;
 }
 
+/** A shorter wait is the ordinary latency of a write. */
+export const minDowntimeMs = 100;
+
 /** `1,480 ms`, or `none`. */
 export function formatDowntime(ms: number): string {
-  return ms === 0 ? 'none' : formatDuration(ms);
+  return ms < minDowntimeMs ? 'none' : formatDuration(ms);
 }
 
 /** Why a lane's writes have failed, or an empty string. */

@@ -1,5 +1,5 @@
 import type { LaneState, Totals, Verdict } from '../src/page/messages.ts';
-import { formatCount, formatDowntime } from './format.ts';
+import { formatCount, formatDowntime, minDowntimeMs } from './format.ts';
 import { totalsIn } from './result-lanes.ts';
 
 export type Period = 'sinceFault' | 'totals';
@@ -33,7 +33,7 @@ export const columns: readonly Column[] = [
   {
     key: 'longestGapMs',
     heading: 'Downtime',
-    meaning: 'The longest time without an acknowledged write. Lost writes do not count.',
+    meaning: `The longest wait for an acknowledged write, if it is ${minDowntimeMs} ms or more. Lost writes do not end it.`,
   },
 ];
 

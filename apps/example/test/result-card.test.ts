@@ -152,6 +152,11 @@ test.each<{ title: string; steps: readonly Step[]; rows: readonly string[]; tabl
   expect(baselineCells(steps, 'sinceFault')).toBe(table);
 });
 
+test('the ordinary latency of a write is no downtime', () => {
+  const steps = [lanes({}, { longestGapMs: 22 }), ...inject('stop-sentinel'), interval];
+  expect(baselineCells(steps, 'sinceFault')).toBe('0 0 0 none');
+});
+
 test('the totals of a lane that is left out have no dashes', () => {
   expect(baselineCells([lanes(off), ...failover, ...result], 'totals')).toBe('0 0 0 none');
 });

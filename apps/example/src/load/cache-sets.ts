@@ -26,8 +26,9 @@ export class CacheSets {
     const value = String(this.#count);
     const key = `code:${value}`;
     const failures = this.#failures;
+    const startedAt = Date.now();
     const acknowledged = (await this.#keyv.set(key, value, noExpiry)) || this.#failures === failures;
-    writeLog.add({ key: keyPrefix + key, value, acknowledged, at: Date.now() });
+    writeLog.add({ key: keyPrefix + key, value, acknowledged, startedAt, at: Date.now() });
     if (!acknowledged && this.mustBeStored) throw new Error('The store reported that a set() has failed.');
   }
 

@@ -1,5 +1,6 @@
 import { type LaneState, replicationMs, type Totals } from '../page/messages.ts';
 import { LongestGap } from './longest-gap.ts';
+import type { LoggedWrite } from './write-log.ts';
 
 export type CounterName = 'acknowledged' | 'failed' | 'lost' | 'hits' | 'misses';
 
@@ -39,8 +40,7 @@ export class LaneCounters {
 
   acknowledge(): void {
     this.count('acknowledged');
-    this.updateGap();
-    this.#acknowledgedGap.restartAt(performance.now());
+    this.#acknowledgedGap.endAt(performance.now());
   }
 
   fail(error: unknown): void {
@@ -50,19 +50,22 @@ export class LaneCounters {
   }
 
   /**
-   * Records the verification of a write acknowledged at `at`. A lost write does not end a gap: otherwise a
+   * Records the verification of a write. A lost write does not end a gap: otherwise a
    * client that keeps writing to a replaced master would appear to have no downtime.
    */
-  recordVerified(at: number, isLost: boolean): void {
+  recordVerified({ startedAt, at, acknowledged }: LoggedWrite, isLost: boolean): void {
     if (isLost) {
       countLoss(this.#total, at);
       if (at > this.#faultAt - replicationMs) countLoss(this.#sinceFault, at);
     }
     // A cache that cannot store a value still serves its requests.
     if (this.#kind === 'cache') return;
-    while ((this.#starts[0] ?? Infinity) <= at) this.#verifiedGap.restartAt(this.#starts.shift() ?? at);
+    while ((this.#starts[0] ?? Infinity) <= at) this.#verifiedGap.endAt(this.#starts.shift() ?? at);
+    this.#verifiedGap.beginAt(startedAt);
+    // A write may have failed because the lane was switched off, which is no downtime.
+    if (!acknowledged) return;
     this.#verifiedGap.extendTo(at, at > this.#faultAt);
-    if (!isLost) this.#verifiedGap.restartAt(at);
+    if (!isLost) this.#verifiedGap.endAt(at);
   }
 
   /** Starts a new `sinceFault` period. */
@@ -76,17 +79,19 @@ export class LaneCounters {
   /** The time during which the lane was disabled or connecting is not a gap. */
   recordStart(): void {
     this.#starts.push(Date.now());
-    this.#acknowledgedGap.restartAt(performance.now());
+    this.#acknowledgedGap.endAt(performance.now());
   }
 
   /** Discards the gaps so far. */
   resetGaps(): void {
     this.#acknowledgedGap.totalMs = this.#verifiedGap.totalMs = 0;
-    this.#verifiedGap.restartAt(Date.now());
-    this.#acknowledgedGap.restartAt(performance.now());
+    this.#verifiedGap.endAt(Date.now());
+    this.#acknowledgedGap.endAt(performance.now());
   }
 
-  updateGap(): void {
+  /** Extends the current gap. `pendingSince` is the start of the oldest pending operation. */
+  updateGap(pendingSince: number = Infinity): void {
+    this.#acknowledgedGap.beginAt(pendingSince);
     this.#acknowledgedGap.extendTo(performance.now());
   }
 

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LaneRunner } from './lane-runner.ts';
 import type { WorkloadContext, RunningWorkload, Workload } from './workload.ts';
+import { writeWorkload } from './write-workload.ts';
 
 const title = { name: 'ioredis', title: 'a title', description: 'What it does.', ours: true } as const;
 const recorder = { operation: vi.fn<() => void>(), lost: vi.fn<() => void>() };
@@ -45,7 +46,7 @@ test('operations without a reply count as hung, up to maxPending, and the gap gr
   await vi.advanceTimersByTimeAsync(10_000);
   expect(operate).toHaveBeenCalledTimes(60);
   const { totals } = runner.state();
-  expect(totals).toMatchObject({ acknowledged: 0, failed: 0, longestGapMs: 10_000 });
+  expect(totals).toMatchObject({ acknowledged: 0, failed: 0, longestGapMs: 9900 });
   expect(totals.hung).toBeGreaterThanOrEqual(49);
   runner.stop();
   expect(runner.state().totals.hung).toBe(0);
@@ -73,7 +74,7 @@ test('downtime counts in total after the startup, and for a fault only once ther
   const runner = lane(() => new Promise(() => {}));
   await runner.start();
   await vi.advanceTimersByTimeAsync(3000);
-  expect(runner.state().totals.longestGapMs).toBe(3000);
+  expect(runner.state().totals.longestGapMs).toBe(2900);
   runner.endStartup();
   await vi.advanceTimersByTimeAsync(500);
   expect(runner.state()).toMatchObject({ totals: { longestGapMs: 500 }, sinceFault: { longestGapMs: 0 } });
@@ -142,7 +143,13 @@ async function afterVerifying(writes: readonly (readonly [number, boolean])[]): 
   runner.stop();
   runner.recordFault();
   for (const [ms] of writes)
-    runner.writeLog.add({ key: '', value: '', acknowledged: true, at: Date.now() + ms });
+    runner.writeLog.add({
+      key: '',
+      value: '',
+      acknowledged: true,
+      startedAt: Date.now() + ms,
+      at: Date.now() + ms,
+    });
   await runner.verify(Infinity, { command: async () => null }, new AbortController().signal);
   return runner;
 }
@@ -170,7 +177,7 @@ test('a lost write is not the last verified one', async () => {
 
 test('unverified writes from before the last fault do not count for it', async () => {
   const runner = lane(async ({ writeLog }) =>
-    writeLog.add({ key: '', value: '', acknowledged: true, at: 0 }),
+    writeLog.add({ key: '', value: '', acknowledged: true, startedAt: 0, at: 0 }),
   );
   await runner.start();
   await vi.advanceTimersByTimeAsync(300);
@@ -185,12 +192,57 @@ test('unverified writes from before the last fault do not count for it', async (
 
 test('writes that are acknowledged but lost count as downtime', async () => {
   const runner = await afterVerifying([100, 200, 300, 400, 500].map((ms) => [ms, ms < 200 || ms > 300]));
-  expect(runner.state().sinceFault).toMatchObject({ lost: 2, longestGapMs: 300 });
+  expect(runner.state().sinceFault).toMatchObject({ lost: 2, longestGapMs: 200 });
 });
+
+/** How a write ends, and after how many milliseconds. */
+type Outcome = readonly ['stored' | 'lost' | 'failed', number];
+
+test.each<{ title: string; outcomes: readonly Outcome[]; downtimeMs: number }>([
+  { title: 'prompt replies', outcomes: [], downtimeMs: 2 },
+  { title: 'a slow reply', outcomes: [['stored', 700]], downtimeMs: 700 },
+  { title: 'a failed write', outcomes: [['failed', 2]], downtimeMs: 1002 },
+  { title: 'a lost write', outcomes: [['lost', 2]], downtimeMs: 1002 },
+  {
+    title: 'a failed and a lost write',
+    outcomes: [
+      ['failed', 2],
+      ['lost', 2],
+    ],
+    downtimeMs: 2002,
+  },
+])(
+  'at one write per second, the downtime with $title is $downtimeMs ms',
+  async ({ outcomes, downtimeMs }) => {
+    const stored = new Map<unknown, string>();
+    const set = async (key: string, value: string): Promise<void> => {
+      // The first write is always stored.
+      const [outcome, ms] = outcomes[Number(value) - 2] ?? ['stored', 2];
+      await new Promise((resolve) => setTimeout(resolve, ms));
+      if (outcome === 'failed') throw new Error('no');
+      if (outcome === 'stored') stored.set(key, value);
+    };
+    const runner = new LaneRunner(
+      title,
+      writeWorkload('ioredis', async () => ({ set, close() {} })),
+      recorder,
+    );
+    runner.ratePerSecond = 1;
+    await runner.start();
+    runner.recordFault();
+    await vi.advanceTimersByTimeAsync(5500);
+    const command = async (_: unknown, ...keys: readonly unknown[]) =>
+      keys.map((key) => stored.get(key) ?? null);
+    await runner.verify(Infinity, { command }, new AbortController().signal);
+    expect(runner.state().sinceFault.longestGapMs).toBe(downtimeMs);
+    runner.stop();
+  },
+);
 
 test('lost writes count as downtime even if the lane is started again before they are verified', async () => {
   const start = async ({ writeLog }: WorkloadContext): Promise<RunningWorkload> => ({
-    operate: async () => writeLog.add({ key: '', value: '', acknowledged: true, at: Date.now() }),
+    operate: async () =>
+      writeLog.add({ key: '', value: '', acknowledged: true, startedAt: Date.now(), at: Date.now() }),
     close: () => {},
   });
   const verify: Workload['verify'] = async (writes) => writes.map((_, i) => i >= 10);
@@ -207,7 +259,7 @@ test('lost writes count as downtime even if the lane is started again before the
     await vi.advanceTimersByTimeAsync(5000);
   }
   await runner.verify(Infinity, { command: async () => null }, new AbortController().signal);
-  expect(runner.state().sinceFault).toMatchObject({ lost: 10, longestGapMs: 1000 });
+  expect(runner.state().sinceFault).toMatchObject({ lost: 10, longestGapMs: 900 });
 });
 
 test('a cache lane counts hits, misses and outdated reads', async () => {

@@ -115,12 +115,11 @@ export class LaneRunner {
       if (writes.length === 0) return;
       const survived = await this.#workload.verify(writes, master);
       this.writeLog.drop(writes.length);
-      const results = writes.flatMap(({ at, acknowledged }, i) =>
-        acknowledged ? [{ at, isLost: !survived[i] }] : [],
-      );
-      for (const { at, isLost } of results) this.#counters.recordVerified(at, isLost);
-      this.#lastVerifiedAt = results.findLast(({ isLost }) => !isLost)?.at ?? this.#lastVerifiedAt;
-      this.#recordLost(results.filter(({ isLost }) => isLost).map(({ at }) => at));
+      const lost = new Set(writes.filter(({ acknowledged }, i) => acknowledged && !survived[i]));
+      for (const write of writes) this.#counters.recordVerified(write, lost.has(write));
+      const lastVerified = writes.findLast((write) => write.acknowledged && !lost.has(write));
+      this.#lastVerifiedAt = lastVerified?.at ?? this.#lastVerifiedAt;
+      this.#recordLost([...lost].map(({ at }) => at));
     }
   }
 
@@ -149,10 +148,15 @@ export class LaneRunner {
   }
 
   #totals(): LaneTotals {
-    if (this.#run?.work) this.#counters.updateGap();
+    this.#updateGap();
     const overdue = performance.now() - hungAfterMs;
     const hung = [...this.#pending].filter(({ ms }) => ms < overdue).length;
     return this.#counters.totals({ hung, unverified: this.writeLog.acknowledged });
+  }
+
+  #updateGap(): void {
+    const [oldest] = this.#pending;
+    if (this.#run?.work) this.#counters.updateGap(oldest?.ms);
   }
 
   #startOperation(): boolean {
@@ -163,6 +167,7 @@ export class LaneRunner {
     this.#pending.add(operation);
     // An operation interrupted by `stop()` does not count.
     const end = (record: (ms: number) => void): void => {
+      this.#updateGap();
       this.#pending.delete(operation);
       if (this.#run === run) record(performance.now() - operation.ms);
     };

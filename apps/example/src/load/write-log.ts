@@ -2,6 +2,8 @@
 export interface LoggedWrite {
   readonly key: string;
   readonly value: string;
+  /** Unix time in milliseconds at which the write was started. */
+  readonly startedAt: number;
   /** Unix time in milliseconds at which the write was acknowledged or rejected. */
   readonly at: number;
   /** `false` if the write was rejected. It may still have been executed. */

@@ -16,8 +16,9 @@ export function writeWorkload(lane: LaneName, open: OpenClient): Workload {
         writes += 1;
         const value = String(writes);
         const key = `${lane}:${value}`;
+        const startedAt = Date.now();
         const log = (acknowledged: boolean): void =>
-          writeLog.add({ key, value, acknowledged, at: Date.now() });
+          writeLog.add({ key, value, acknowledged, startedAt, at: Date.now() });
         await client.set(key, value).then(
           () => log(true),
           (error: unknown) => {

@@ -112,8 +112,8 @@ export interface Totals {
   /** Acknowledged but not yet verified. */
   readonly unverified: number;
   /**
-   * Write downtime: the longest time without an acknowledged write, including the current gap. Writes that
-   * verification finds to be lost do not end a gap.
+   * Write downtime: the longest time from the start of a write until any write was acknowledged, including the
+   * current gap. Writes that verification finds to be lost do not end a gap.
    */
   readonly longestGapMs: number;
   /** The error of the latest failure, if there was one. */
