@@ -23,6 +23,7 @@ export class LaneCounters {
   readonly #total = zeroCounts();
   #sinceFault = zeroCounts();
   #faultAt = 0;
+  #hungAtStops = 0;
   /** Between acknowledgements, by `performance.now()`. Known at once, but includes writes that are lost later. */
   readonly #acknowledgedGap = new LongestGap();
   /** Between writes that passed verification, by the Unix times of the write log. The downtime is the longer of the two. */
@@ -82,6 +83,11 @@ export class LaneCounters {
     this.#acknowledgedGap.endAt(performance.now());
   }
 
+  /** Operations that were hung when the lane stopped never get a reply, so they stay in the total. */
+  recordStop(hung: number): void {
+    this.#hungAtStops += hung;
+  }
+
   /** Discards the gaps so far. */
   resetGaps(): void {
     this.#acknowledgedGap.totalMs = this.#verifiedGap.totalMs = 0;
@@ -106,7 +112,7 @@ export class LaneCounters {
       ...(this.#kind === 'cache' ? { cache: { hits, misses } } : {}),
     });
     return {
-      totals: toTotals(this.#total, 'totalMs'),
+      totals: { ...toTotals(this.#total, 'totalMs'), hung: hung + this.#hungAtStops },
       sinceFault: toTotals(this.#sinceFault, 'sinceFaultMs'),
     };
   }

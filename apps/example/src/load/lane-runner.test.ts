@@ -49,7 +49,17 @@ test('operations without a reply count as hung, up to maxPending, and the gap gr
   expect(totals).toMatchObject({ acknowledged: 0, failed: 0, longestGapMs: 9900 });
   expect(totals.hung).toBeGreaterThanOrEqual(49);
   runner.stop();
-  expect(runner.state().totals.hung).toBe(0);
+});
+
+test('operations that are hung when the lane stops stay in the total', async () => {
+  const runner = lane(() => new Promise(() => {}));
+  for (const hung of [10, 20]) {
+    await runner.start();
+    await vi.advanceTimersByTimeAsync(6050);
+    expect(runner.state()).toMatchObject({ totals: { hung }, sinceFault: { hung: 10 } });
+    runner.stop();
+    expect(runner.state()).toMatchObject({ totals: { hung }, sinceFault: { hung: 0 } });
+  }
 });
 
 test('the time to connect is no downtime', async () => {

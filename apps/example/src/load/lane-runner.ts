@@ -92,6 +92,7 @@ export class LaneRunner {
 
   stop(): void {
     this.#pacer.stop();
+    this.#counters.recordStop(this.#countHung());
     this.#pending.clear();
     this.#run?.work?.close();
     this.#run = undefined;
@@ -149,9 +150,12 @@ export class LaneRunner {
 
   #totals(): LaneTotals {
     this.#updateGap();
+    return this.#counters.totals({ hung: this.#countHung(), unverified: this.writeLog.acknowledged });
+  }
+
+  #countHung(): number {
     const overdue = performance.now() - hungAfterMs;
-    const hung = [...this.#pending].filter(({ ms }) => ms < overdue).length;
-    return this.#counters.totals({ hung, unverified: this.writeLog.acknowledged });
+    return [...this.#pending].filter(({ ms }) => ms < overdue).length;
   }
 
   #updateGap(): void {

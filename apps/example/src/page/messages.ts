@@ -100,7 +100,7 @@ export interface Totals {
   readonly acknowledged: number;
   /** Rejected with an error. They may or may not have been executed. */
   readonly failed: number;
-  /** Currently pending for more than five seconds. */
+  /** Currently pending for more than five seconds. The total includes those that were when the lane stopped. */
   readonly hung: number;
   /**
    * Acknowledged writes that were missing on the master after the cluster had settled. For the cache lane:
