@@ -134,6 +134,7 @@ test('the browser reports no errors', () => {
 async function startSentinels(): Promise<void> {
   await dashboard.press('start-sentinel');
   await page.locator('[data-link].connected').nth(2).waitFor({ state: 'attached' });
+  await page.locator('#verdict[data-state=final]', { hasText: 'Start the sentinel' }).waitFor();
 }
 
 /** The losses of "ioredis alone" in the chart of five minutes. */

@@ -138,7 +138,7 @@ test.each([
     expect(new Set(await dashboard.ours('hung'))).toEqual(allZero);
     if (fault === 'kill') await darkScreenshot();
     await dashboard.press(repair);
-    if (repair !== 'restart') await session.page.getByText('The former master is back').waitFor();
+    await session.page.getByText('The former master is back').waitFor();
     await dashboard.waitForReplicas();
     await dashboard.verdict();
   },

@@ -201,6 +201,19 @@ test.each<{ title: string; steps: readonly Step[]; headline: string; details: st
     details: 'After the former master returned, ioredis alone lost writes.',
   },
   {
+    title: 'the losses after one repair, when another has followed',
+    steps: [
+      ...partitioned,
+      ...revive('thaw', repairedAt, unsettled('b')),
+      lanes({}, lostAfterRepair),
+      ...result,
+      ...revive('heal', lostAfterRepair.lostAt.last + 5000, unsettled('b')),
+      ...result,
+    ],
+    headline: 'Isolate the master + Unfreeze + End the partition: no writes lost with switchmaster.',
+    details: 'After the former master returned, ioredis alone lost writes.',
+  },
+  {
     title: 'a failover without a fault',
     steps: [unsettled('a'), moved, ...result],
     headline: 'Unexpected failover: no writes lost with switchmaster. The new master is b.',
@@ -300,6 +313,11 @@ test.each<{ title: string; steps: readonly Step[]; faults: string }>([
     faults: 'Freeze the master + Unfreeze',
   },
   {
+    title: '“Restart killed nodes”',
+    steps: [...crash('kill', { state: 'dead' }), ...inject('restart', unsettled('b'))],
+    faults: 'Kill the master + Restart killed nodes',
+  },
+  {
     title: '“End the partition”',
     steps: [...partitioned, ...inject('heal', unsettled('b'))],
     faults: 'Isolate the master + End the partition',
@@ -314,6 +332,13 @@ test.each<{ title: string; steps: readonly Step[]; faults: string }>([
     headline: 'The former master is back. Verifying writes…',
     details: `${faults}: results follow once all nodes replicate from the master.`,
   });
+});
+
+test('the card names “Start the sentinel”', () => {
+  const steps = [...inject('stop-sentinel'), interval, ...inject('start-sentinel'), interval];
+  expect(cardAfter(steps).headline).toBe(
+    'Stop a sentinel + Start the sentinel: no writes lost with switchmaster. The master has not changed.',
+  );
 });
 
 test('the card of a refused fault has its reason, and no numbers', () => {

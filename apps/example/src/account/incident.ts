@@ -20,8 +20,8 @@ export const unexpectedFailover: Cause = {
 
 const crashes: ReadonlySet<Cause['name']> = new Set(['kill', 'freeze', 'isolate']);
 
-/** The repairs that bring back a master with its connections. */
-const revivals: ReadonlySet<Cause['name']> = new Set(['thaw', 'heal']);
+/** The repairs that bring back a node that was a master, and that still has this role. */
+const nodeRepairs: ReadonlySet<Cause['name']> = new Set(['thaw', 'restart', 'heal']);
 
 export function createIncident(begunAt: number, servers: Servers, lanes: readonly LaneState[]): Incident {
   return {
@@ -40,10 +40,6 @@ export function targetsMaster(fault: Cause['name']): boolean {
   return fault === 'failover' || crashes.has(fault);
 }
 
-export function isRevival(repair: Cause['name']): boolean {
-  return revivals.has(repair);
-}
-
 export function includes(faults: readonly Cause[], name: Cause['name'] | undefined): boolean {
   return faults.some((fault) => fault.name === name);
 }
@@ -52,9 +48,9 @@ function hasCrash({ faults }: Incident): boolean {
   return faults.some(({ name }) => crashes.has(name));
 }
 
-/** When a repair brought back a master that the sentinels have replaced, if it did. */
-export function staleMasterSince({ revival }: Incident, master: string | null): number | undefined {
-  return revival?.targets.some((address) => address !== master) ? revival.at : undefined;
+/** When a repair first brought back a master that the sentinels have replaced, if it did. */
+export function staleMasterSince({ revivals = [] }: Incident, master: string | null): number | undefined {
+  return revivals.find(({ targets }) => targets.some((address) => address !== master))?.at;
 }
 
 /** Whether the master was replaced by planned failovers only. */
@@ -90,13 +86,16 @@ export function withPhase(incident: Incident, { phase, at, failover }: PhaseMess
   return { ...incident, failover, moves: moves + 1, movedMs: movedMs ?? at - (masterFaultAt ?? begunAt) };
 }
 
-function timesOf({ fault, at, targets }: FaultReport, { crashTimes = [] }: Incident): Partial<Incident> {
-  if (isRevival(fault)) return { revival: { at, targets } };
+function timesOf(
+  { fault, at, targets }: FaultReport,
+  { crashTimes = [], revivals = [] }: Incident,
+): Partial<Incident> {
+  if (nodeRepairs.has(fault)) return { revivals: [...revivals, { at, targets }] };
   if (!targetsMaster(fault)) return {};
   return {
     masterFaultAt: at,
     movedMs: undefined,
-    revival: undefined,
+    revivals: [],
     ...(crashes.has(fault) && { crashTimes: [...crashTimes, at] }),
   };
 }

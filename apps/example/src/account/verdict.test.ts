@@ -119,7 +119,7 @@ test.each<{ title: string; steps: readonly Step[]; expected: object }>([
   {
     title: 'the repair of another server does not end the fault',
     steps: [...frozen, ...inject('restart'), settled('a', 'a')],
-    expected: { state: 'failing-over', clients: 'waiting', incident: { faults: [{ name: 'freeze' }] } },
+    expected: { state: 'failing-over', clients: 'waiting' },
   },
   {
     title: 'a stopped sentinel needs no failover',
@@ -156,9 +156,9 @@ test.each<{ title: string; steps: readonly Step[]; expected: object }>([
     expected: { state: 'failing-over', incident: { faults: [{ name: 'kill' }, { name: 'heal' }] } },
   },
   {
-    title: 'a restart does not',
+    title: 'so does a restart',
     steps: [...final, ...inject('restart', unsettled('b'))],
-    expected: { state: 'final' },
+    expected: { state: 'failing-over', incident: { faults: [{ name: 'kill' }, { name: 'restart' }] } },
   },
   {
     title: 'a dead master cannot be replaced without a majority of the sentinels',

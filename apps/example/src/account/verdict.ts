@@ -12,14 +12,7 @@ import type {
   TopologyMessage,
   Verdict,
 } from '../page/messages.ts';
-import {
-  createIncident,
-  isRevival,
-  targetsMaster,
-  unexpectedFailover,
-  withPhase,
-  withReport,
-} from './incident.ts';
+import { createIncident, targetsMaster, unexpectedFailover, withPhase, withReport } from './incident.ts';
 import { updateParticipants } from './participants.ts';
 
 /** What can change the verdict. */
@@ -42,7 +35,7 @@ export function startsIncident(verdict: Verdict, event: VerdictEvent): boolean {
   if (event.type === 'phase') return event.phase === 'elected' || event.phase === 'moved';
   if (event.type !== 'fault' || event.state !== 'begun') return false;
   // A refusal has no result to reopen.
-  return isFault(event.fault) || (isRevival(event.fault) && verdict.state === 'refused');
+  return isFault(event.fault) || verdict.state === 'refused';
 }
 
 export function updateVerdict(verdict: Verdict, event: VerdictEvent, current: Current): Verdict {
@@ -68,8 +61,7 @@ function applyEvent(verdict: Verdict, event: VerdictEvent, current: Current): Ve
 
 function applyReport(verdict: Verdict, report: FaultReport, current: Current): Verdict {
   if (verdict.state === 'idle' || verdict.state === 'refused') return verdict;
-  // A former master that returns can acknowledge and then discard more writes, so it reopens the result.
-  if (!isFault(report.fault) && !isRevival(report.fault)) return verdict;
+  // A former master that returns can acknowledge and then discard more writes, so a repair reopens the result.
   const incident = withReport(verdict.incident, report);
   return incident.faults.length === 0 ? { state: 'refused', incident } : failingOver(incident, current);
 }
@@ -103,7 +95,8 @@ function clientsState(incident: Incident, { topology }: Current): ClientsState {
   const isMasterUp = nodes.some((node) => node.address === master && isHealthy(node));
   if (!isMasterUp) return hasMajority(sentinels) ? 'waiting' : 'no-majority';
   if (phase === 'holding') return 'waiting';
-  if (incident.revival) return incident.revival.targets.includes(master ?? '') ? 'resumed' : 'returned';
+  const revival = incident.revivals?.at(-1);
+  if (revival) return revival.targets.includes(master ?? '') ? 'resumed' : 'returned';
   if (incident.movedMs !== undefined) return 'moved';
   return incident.running !== undefined && targetsMaster(incident.running) ? 'waiting' : 'writing';
 }

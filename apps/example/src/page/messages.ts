@@ -326,7 +326,7 @@ export type ClientsState = 'waiting' | 'no-majority' | 'moved' | 'resumed' | 're
 
 /** A fault, and everything that has happened until its result, including further faults. */
 export interface Incident {
-  /** The faults, and the repairs that brought back a former master, in the order of their first use. */
+  /** The faults and repairs, in the order of their first use. */
   readonly faults: readonly Cause[];
   /** The faults of earlier incidents that had not been repaired when this one began. */
   readonly earlierFaults: readonly Cause[];
@@ -343,8 +343,8 @@ export interface Incident {
   readonly movedMs?: number | undefined;
   /** Each time at which a master was killed, frozen or isolated. */
   readonly crashTimes?: readonly number[];
-  /** The latest repair of frozen or isolated nodes, unless a fault of the master has followed. */
-  readonly revival?: Pick<FaultReport, 'at' | 'targets'> | undefined;
+  /** The repairs of nodes since the latest fault of a master, oldest first. */
+  readonly revivals?: readonly Pick<FaultReport, 'at' | 'targets'>[];
   /** How often the resolver has moved the clients. */
   readonly moves: number;
   /** The number of the latest failover before the result. A later one is not part of the incident. */
