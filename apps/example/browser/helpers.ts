@@ -76,6 +76,17 @@ export async function overflowingLanes(page: Page): Promise<string[]> {
     .map((cell) => cell.parentElement.dataset.lane)`);
 }
 
+/** The servers' labels that come within two pixels of their outline. */
+export async function crowdedLabels(page: Page): Promise<string[]> {
+  return await page.evaluate<string[]>(`[...document.querySelectorAll('#topology .member text')]
+    .filter((label) => {
+      const { x, y, height } = label.getBBox();
+      const outline = label.parentElement.querySelector('.outline');
+      return [y, y + height].some((edge) => !outline.isPointInFill(new DOMPoint(x - 2, edge)));
+    })
+    .map((label) => label.textContent)`);
+}
+
 /** Saves a screenshot for the README when run with `--screenshots`. */
 export async function screenshot(page: Page, name: string): Promise<void> {
   if (!process.env['SCREENSHOTS']) return;

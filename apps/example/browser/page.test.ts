@@ -6,6 +6,7 @@ import { setDownAfter, startExample, type Example, type ExampleOptions } from '.
 import { Dashboard } from './dashboard.ts';
 import {
   accessibilityViolations,
+  crowdedLabels,
   launch,
   horizontalOverflow,
   overflowingLanes,
@@ -175,6 +176,12 @@ test('with a result, the tables fit their cards at every width', async () => {
       }).toEqual({ width, page: 0, lanes: 0, verdict: 0, names: [] });
     }, wait);
   }
+});
+
+test.each([1440, 981, 360, 320])("at %i px, the servers' labels fit their outlines", async (width) => {
+  const { page } = await openPage(browser, example.url, { viewport: { width, height: 800 } });
+  onTestFinished(() => page.close());
+  expect(await crowdedLabels(page)).toEqual([]);
 });
 
 test('after “Skip to the faults”, the buttons and the result are both in view', async () => {
