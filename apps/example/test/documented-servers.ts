@@ -6,11 +6,20 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Address, connectRedis, eventually, type Reply, serverBinary } from '@switchmaster/testing';
+import {
+  type Address,
+  connectRedis,
+  eventually,
+  type Reply,
+  serverBinary,
+  until,
+} from '@switchmaster/testing';
 import { expect, onTestFinished } from 'vitest';
 
 export interface Server extends Address {
   readonly process: ChildProcess;
+  /** Stops the server as its service manager would, and starts it again. */
+  restart(): Promise<void>;
   /** Runs a command as the default user. */
   command(...args: readonly (string | number)[]): Promise<Reply>;
 }
@@ -47,7 +56,9 @@ export async function startDocumentedServers(): Promise<DocumentedServers> {
   const localize = (text: string): string =>
     text
       .replaceAll('s1 6379', `s1 ${ports[0]}`)
-      .replaceAll(/\bs[123]\b(?!:26379)/g, 'localhost')
+      .replaceAll('s1 -p 26379', `s1 -p ${ports[3]}`)
+      .replaceAll(/\bs([123]):26379/g, (_, host: string) => `localhost:${ports[2 + Number(host)]}`)
+      .replaceAll(/\bs[123]\b/g, 'localhost')
       .replace('bind * -::*', 'bind 127.0.0.1 -::1')
       .replaceAll('/etc/redis/tls', folder);
   const page = await readPage('production');
@@ -65,7 +76,14 @@ export async function startDocumentedServers(): Promise<DocumentedServers> {
       using client = await connectRedis(login);
       return await client.command(...args);
     };
-    return { host: login.host, port, command, process: spawnServer(cwd, flags) };
+    const restart = async (): Promise<void> => {
+      server.process.kill('SIGTERM');
+      await once(server.process, 'exit');
+      server.process = spawnServer(cwd, flags);
+      await eventually(() => command('PING'), { timeoutMs: 30_000 });
+    };
+    const server = { host: login.host, port, command, restart, process: spawnServer(cwd, flags) };
+    return server;
   };
   const configs = [replica.replace(/^replicaof .*/m, ''), replica, replica];
   const nodes = await Promise.all(configs.map((config, i) => start(config, ports[i])));
@@ -77,6 +95,18 @@ export async function startDocumentedServers(): Promise<DocumentedServers> {
       expect(await one.command('SENTINEL', 'CKQUORUM', 'mymaster')).toMatch(/^OK 3/),
     );
   return { nodes, sentinels, localize };
+}
+
+/** The master that all sentinels report. */
+export async function masterOf({ nodes, sentinels }: DocumentedServers, except?: Server): Promise<Server> {
+  const agreed = async (): Promise<Server | undefined> => {
+    const replies = await Promise.all(
+      sentinels.map((sentinel) => sentinel.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')),
+    );
+    const ports = replies.map((reply) => Number((reply as string[])[1]));
+    return nodes.find((node) => node !== except && ports.every((port) => port === node.port));
+  };
+  return await until(agreed, { timeoutMs: 90_000, intervalMs: 500 });
 }
 
 /** Waits until this many replicas have the data that `master` has now. */

@@ -1,22 +1,23 @@
-import { execFile, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { runExample, typeErrors } from '@switchmaster/test-support/readme';
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
-import { eventually, until } from '@switchmaster/testing';
+import { eventually } from '@switchmaster/testing';
 import type { Cache } from 'cache-manager';
 import { expect, test, vi } from 'vitest';
 import {
   commandsWith,
   type DocumentedServers,
+  masterOf,
   readPage,
-  type Server,
   startDocumentedServers,
   untilReplicated,
 } from './documented-servers.ts';
 import { requestUntilClosed } from './keep-alive.ts';
+import { operatorShell } from './operator-shell.ts';
 import { libraries, type Library, recipeFiles, stubApplication } from './recipes.ts';
 
 const page = await readPage('production');
@@ -147,30 +148,13 @@ async function requestDuring(
   expect(Number(visits)).toBe(Math.min(...served) + served.length - 1);
 }
 
-/** The master that all sentinels report. */
-async function masterOf({ nodes, sentinels }: DocumentedServers, except?: Server): Promise<Server> {
-  const agreed = async (): Promise<Server | undefined> => {
-    const replies = await Promise.all(
-      sentinels.map((sentinel) => sentinel.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')),
-    );
-    const ports = replies.map((reply) => Number((reply as string[])[1]));
-    return nodes.find((node) => node !== except && ports.every((port) => port === node.port));
-  };
-  return await until(agreed, { timeoutMs: 90_000, intervalMs: 500 });
-}
-
 /** Runs the documented command. Only the single host of the test may be reported. */
-async function expectNoFindings({ sentinels, localize }: DocumentedServers): Promise<void> {
-  const command = commandsWith(page, 'switchmaster doctor');
-  const script = localize(command).replace(
-    'switchmaster doctor',
-    `"${process.execPath}" "${cli}" doctor -p ${sentinels[0]?.port} --ignore single-host --json`,
-  );
+async function expectNoFindings(servers: DocumentedServers): Promise<void> {
+  const run = await operatorShell(servers, cli);
+  const command = `${commandsWith(page, 'switchmaster doctor').trim()} --ignore single-host --json`;
   const check = async (): Promise<void> => {
-    const output = await new Promise<string>((resolve) => {
-      execFile('sh', ['-c', script], (_, stdout, stderr) => resolve(stdout || stderr));
-    });
-    expect(JSON.parse(output)).toMatchObject({ writable: true, findings: [] });
+    const { stdout, stderr } = await run(command);
+    expect(JSON.parse(stdout || stderr)).toMatchObject({ writable: true, findings: [] });
   };
   // The sentinels take up to ten seconds to notice a change of a node.
   await eventually(check, { timeoutMs: 40_000, intervalMs: 2000 });

@@ -5,6 +5,7 @@ import { parseEnv } from 'node:util';
 import '@switchmaster/ioredis';
 import '@switchmaster/node-redis';
 import { type Example, joinFiles, runExample } from '@switchmaster/test-support/readme';
+import type { Cluster } from '@switchmaster/testing';
 import { onTestFinished, vi } from 'vitest';
 import { blocksOf, type DocumentedServers, readPage } from './documented-servers.ts';
 
@@ -18,27 +19,44 @@ export function recipeFiles(library: Library, names: readonly string[]): Example
   return joinFiles(recipes, ['resolver', 'redis', ...names], library);
 }
 
-/** Sets the documented variables, and silences the recipes' logging. */
-export function stubApplication({ sentinels, localize }: DocumentedServers): void {
-  const variables = blocksOf(production, 'ini').find((block) => block.startsWith('# .env')) ?? '';
-  for (const [name, value] of Object.entries(parseEnv(localize(variables)))) vi.stubEnv(name, value);
-  vi.stubEnv('REDIS_SENTINELS', sentinels.map(({ host, port }) => `${host}:${port}`).join());
+/** The documented variables of the application. */
+export function applicationVariables({ localize }: DocumentedServers): NodeJS.Dict<string> {
+  return parseEnv(localize(blocksOf(production, 'ini').find((block) => block.startsWith('# .env')) ?? ''));
+}
+
+/** The variables for servers without TLS and passwords. */
+export function localVariables({ name, sentinels }: Cluster): NodeJS.Dict<string> {
+  return {
+    REDIS_SENTINELS: sentinels.map(({ host, port }) => `${host}:${port}`).join(),
+    REDIS_SENTINEL_NAME: name,
+  };
+}
+
+/** Sets the variables, and silences the recipes' logging. */
+export function stubApplication(servers: DocumentedServers | Cluster): void {
+  const variables = 'localize' in servers ? applicationVariables(servers) : localVariables(servers);
+  for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
   // The `loss` event also counts writes that were never acknowledged.
   for (const method of ['info', 'warn', 'error'] as const) vi.spyOn(console, method).mockReturnValue();
 }
 
 /** Returns the exports of a recipe. Its clients stay open until the test ends. */
 export async function loadRecipe(
-  servers: DocumentedServers,
+  servers: DocumentedServers | Cluster,
   library: Library,
   name: string,
+  edit: (code: string) => string = (code) => code,
 ): Promise<unknown> {
   stubApplication(servers);
-  const { exports } = await runExample(recipeFiles(library, [name]), {
-    from: import.meta.url,
-    sentinels: [],
-    append: 'export const close = () => (closeClients(), resolver.close());',
-  });
+  const example = recipeFiles(library, [name]);
+  const { exports } = await runExample(
+    { ...example, code: edit(example.code) },
+    {
+      from: import.meta.url,
+      sentinels: [],
+      append: 'export const close = () => (closeClients(), resolver.close());',
+    },
+  );
   onTestFinished(exports['close'] as () => Promise<void>);
   return exports;
 }

@@ -10,13 +10,10 @@ const steps =
 const commands = steps.replaceAll(/\s+/g, ' ').match(/(?<=switchmaster )[^`]+/g) ?? [];
 const [check = '', switchover = ''] = commands.map((command) => command.trim());
 
-/** Runs a command of the manual, and replaces only its addresses. */
-function runLine(line: string, cluster: Cluster): Promise<CliResult> {
-  const local = line.replaceAll(
-    /s(\d):26379/g,
-    (_, n: string) => cluster.sentinelHandles[Number(n) - 1]?.address ?? '',
-  );
-  return cli(local.split(' '));
+/** Runs a command of the manual, with flags in place of the operator's settings. */
+function runLine(line: string, { name, sentinelHandles }: Cluster): Promise<CliResult> {
+  const sentinels = sentinelHandles.map(({ address }) => address).join();
+  return cli([...line.split(' '), '--sentinel', sentinels, '--name', name]);
 }
 
 function runCheck(cluster: Cluster): Promise<CliResult> {
