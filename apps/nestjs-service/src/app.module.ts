@@ -1,11 +1,12 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '@nestjs/config';
-import { APP_GUARD } from '@nestjs/core';
+import { APP_FILTER, APP_GUARD } from '@nestjs/core';
 import { ThrottlerGuard } from '@nestjs/throttler';
 import { SwitchmasterHealthModule } from '@switchmaster/nestjs/terminus';
 import { OrdersModule } from './orders/orders.module.js';
 import { PricesController } from './prices/prices.controller.js';
 import { RedisModule } from './redis/index.js';
+import { UnavailableFilter } from './redis/unavailable.filter.js';
 import { StatusController } from './status/status.controller.js';
 
 @Module({
@@ -17,6 +18,9 @@ import { StatusController } from './status/status.controller.js';
     OrdersModule,
   ],
   controllers: [PricesController, StatusController],
-  providers: [{ provide: APP_GUARD, useClass: ThrottlerGuard }],
+  providers: [
+    { provide: APP_GUARD, useClass: ThrottlerGuard },
+    { provide: APP_FILTER, useClass: UnavailableFilter },
+  ],
 })
 export class AppModule {}

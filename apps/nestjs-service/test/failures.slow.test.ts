@@ -1,10 +1,13 @@
 import { CACHE_MANAGER } from '@nestjs/cache-manager';
-import { getRedisToken } from '@switchmaster/nestjs';
+import type { Resolver } from '@switchmaster/core';
+import { getRedisToken, getResolverToken } from '@switchmaster/nestjs';
 import { eventually, until, Writer, type Cluster } from '@switchmaster/testing';
 import type { Cache } from 'cache-manager';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OrdersProcessor } from '../src/orders/orders.processor.js';
 import { OrdersService } from '../src/orders/orders.service.js';
+import { RateLimitStorage } from '../src/redis/rate-limit.storage.js';
+import { RUN_SCRIPT, type RunScript } from '../src/redis/run-script.js';
 import { setVariables, startServers } from './servers.js';
 import { libraries, startService, type Service } from './service.js';
 
@@ -13,6 +16,20 @@ const faults = {
   crash: async (cluster: Cluster) => cluster.kill(await cluster.master()),
   hang: async (cluster: Cluster) => cluster.freeze(await cluster.master()),
 };
+
+const outages = {
+  'the master is down': faults.crash,
+  'the master hangs': faults.hang,
+  'no replica confirms writes': stopReplicas,
+  'the master refuses writes without a replica': async (cluster: Cluster) => {
+    await (await cluster.master()).command('CONFIG', 'SET', 'min-replicas-to-write', 1);
+    await stopReplicas(cluster);
+  },
+};
+
+async function stopReplicas(cluster: Cluster): Promise<void> {
+  for (const replica of await cluster.replicas()) await cluster.kill(replica);
+}
 
 /** Sentinel does not replace the master while such a test runs. */
 const withoutFailover = { replicas: 1, sentinels: 1, downAfterMs: 120_000 };
@@ -99,12 +116,51 @@ describe.each(libraries)('with %s', (library) => {
     await expect(queue.add('ship', { id: 1, item: 'tea' }, { jobId: 'order-1' })).rejects.toThrow(
       'timed out',
     );
-    expect((await service.put('/orders/1', { item: 'tea' })).status).toBe(500);
+    expect((await service.put('/orders/1', { item: 'tea' })).status).toBe(503);
 
     await cluster.restart(master);
     await until(async () => (await service.put('/orders/1', { item: 'tea' })).ok, { timeoutMs: 30_000 });
     await eventually(async () => expect(await queue.getCompletedCount()).toBe(1), { timeoutMs: 20_000 });
     expect(printed).not.toHaveBeenCalled();
+  });
+
+  test.each(Object.entries(outages))(
+    'while %s, orders get 503, and no request logs an error',
+    async (_, begin) => {
+      const cluster = await startServers(withoutFailover);
+      setVariables({ COMMAND_TIMEOUT_MS: '1000' });
+      const service = await startService(library);
+      await until(async () => (await service.put('/orders/1', { item: 'tea' })).ok, { timeoutMs: 30_000 });
+      await eventually(async () => expect(await service.queue.getCompletedCount()).toBe(1));
+
+      await begin(cluster);
+      // The first requests are in flight when the outage is noticed.
+      for (const id of [2, 3]) {
+        const responses = await Promise.all([
+          service.get('/orders/9'),
+          service.put(`/orders/${id}`, { item: 'tea' }),
+          service.get('/prices/tea'),
+        ]);
+        expect(responses.map(({ status }) => status)).toEqual([expect.toBeOneOf([404, 503]), 503, 200]);
+      }
+      expect(service.logError.mock.calls.filter(([logged]) => logged instanceof Error)).toEqual([]);
+    },
+    120_000,
+  );
+
+  test('a limiter on the default client counts every login of a planned failover, and fails none', async () => {
+    const cluster = await startServers({ sentinels: 1, downAfterMs: 30_000 });
+    const { app } = await startService(library);
+    const storage = new RateLimitStorage(app.get<RunScript>(RUN_SCRIPT));
+    const passed = async (length: number): Promise<number> => {
+      const attempts = Array.from({ length }, () => storage.increment('ada', 60_000, 5, 60_000, 'login'));
+      return (await Promise.all(attempts)).filter(({ isBlocked }) => !isBlocked).length;
+    };
+    expect(await passed(2)).toBe(2);
+
+    const held = new Promise((resolve) => app.get<Resolver>(getResolverToken()).on('hold', resolve));
+    const [during] = await Promise.all([held.then(() => passed(20)), cluster.failover()]);
+    expect(during).toBe(3);
   });
 
   test('the service starts without Redis, serves prices, and ships orders once Redis is there', async () => {
@@ -133,6 +189,38 @@ describe.each(libraries)('with %s', (library) => {
     const closed = vi.fn<() => void>();
     void app.close().then(closed);
     await eventually(() => expect(closed).toHaveBeenCalled(), { timeoutMs: 30_000 });
+  });
+
+  test.each(['crash', 'hang'] as const)(
+    'after a %s, a running job does not block the shutdown',
+    async (fault) => {
+      const cluster = await startServers(withoutFailover);
+      const job = Promise.withResolvers<void>();
+      const run = vi.spyOn(OrdersProcessor.prototype, 'process').mockReturnValue(job.promise);
+      onTestFinished(() => run.mockRestore());
+      const { app, queue } = await startService(library);
+      await queue.add('ship', { id: 1, item: 'tea' });
+      await until(() => run.mock.calls.length > 0);
+      await faults[fault](cluster);
+
+      const closed = vi.fn<() => void>();
+      void app.close().then(closed);
+      job.resolve();
+      await eventually(() => expect(closed).toHaveBeenCalled(), { timeoutMs: 30_000 });
+    },
+  );
+
+  test('in an outage, an order that the shutdown interrupts gets 503', async () => {
+    const cluster = await startServers(withoutFailover);
+    setVariables({ COMMAND_TIMEOUT_MS: '40000' });
+    const { app, ...service } = await startService(library);
+    await cluster.kill(await cluster.master());
+    const place = vi.spyOn(app.get(OrdersService), 'place');
+    const request = service.put('/orders/1', { item: 'tea' });
+    await until(() => place.mock.calls.length > 0);
+
+    await app.close();
+    expect((await request).status).toBe(503);
   });
 
   test('in an outage, a request in cache.set() does not delay the shutdown for its 60 s', async () => {

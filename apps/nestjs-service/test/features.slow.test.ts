@@ -1,7 +1,12 @@
+import { type ThrottlerStorage, ThrottlerStorageService } from '@nestjs/throttler';
+import { SwitchmasterError } from '@switchmaster/core';
 import { eventually, until } from '@switchmaster/testing';
 import { io } from 'socket.io-client';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OrdersGateway } from '../src/orders/orders.gateway.js';
+import { type Order, OrdersService } from '../src/orders/orders.service.js';
+import { RateLimitStorage } from '../src/redis/rate-limit.storage.js';
+import { RUN_SCRIPT, type RunScript } from '../src/redis/run-script.js';
 import { startServers } from './servers.js';
 import { libraries, startService } from './service.js';
 
@@ -55,8 +60,91 @@ describe.each(libraries)('with %s', (library) => {
       service.put('/prices/tea', { price: 'low' }),
       service.get('/orders/1'),
       service.get('/prices/coffee'),
+      service.put('/orders/1.5', { item: 'tea' }),
+      service.put('/orders/9007199254740993', { item: 'tea' }),
     ]);
-    expect(responses.map(({ status }) => status)).toEqual([400, 400, 404, 404]);
+    expect(responses.map(({ status }) => status)).toEqual([400, 400, 404, 404, 400, 400]);
+    expect((await service.get('/prices/coffee')).status).toBe(404);
+  });
+
+  test('of two orders with one ID, one is stored and shipped, and the other is refused', async () => {
+    await startServers(servers);
+    const service = await startService(library);
+    const place = async (item: string) => (await service.put('/orders/0', { item })).status;
+    const statuses = await Promise.all(['tea', 'milk', 'tea', 'milk'].map(place));
+
+    const order = (await (await service.get('/orders/0')).json()) as Order;
+    expect(statuses).toEqual(order.item === 'tea' ? [200, 409, 200, 409] : [409, 200, 409, 200]);
+    await eventually(async () => expect(await service.queue.getCompleted()).toMatchObject([{ data: order }]));
+  });
+
+  test('a job that has failed for good is removed after a week', async () => {
+    const master = await (await startServers(servers)).master();
+    const { app, queue } = await startService(library);
+    vi.spyOn(app.get(OrdersGateway), 'announceShipment').mockImplementation(() => {
+      throw new Error('Out of stock');
+    });
+    const fail = async (jobId: string): Promise<void> => {
+      await queue.add('ship', {}, { jobId, attempts: 1 });
+      await until(async () => (await queue.getJobState(jobId)) === 'failed');
+    };
+    await fail('old');
+    await master.command('ZADD', 'bull:orders:failed', Date.now() - 8 * 86_400_000, 'old');
+    await fail('new');
+    expect(await queue.getRanges(['failed'], 0, -1)).toEqual(['new']);
+  });
+
+  test('an error that is no outage gets 500, and is logged', async () => {
+    const master = await (await startServers(servers)).master();
+    const service = await startService(library);
+    await master.command('LPUSH', 'order:1', 'tea');
+    expect((await service.get('/orders/1')).status).toBe(500);
+
+    const errors = [
+      new TypeError('order is undefined'),
+      new Error('Command timed out after 5000 milliseconds: convert label.png'),
+      new SwitchmasterError('AUTH_REFUSED', 'The password is wrong.'),
+    ];
+    for (const error of errors) {
+      vi.spyOn(service.app.get(OrdersService), 'find').mockRejectedValueOnce(error);
+      expect((await service.get('/orders/2')).status).toBe(500);
+      expect(service.logError.mock.lastCall?.[0]).toBe(error);
+    }
+  });
+
+  test('the limiter passes as many requests as the storage of @nestjs/throttler, for any durations', async () => {
+    const master = await (await startServers(servers)).master();
+    const { app } = await startService(library);
+    const [ours, theirs] = [
+      new RateLimitStorage(app.get<RunScript>(RUN_SCRIPT)),
+      new ThrottlerStorageService(),
+    ];
+    onTestFinished(() => theirs.onApplicationShutdown());
+    const cases: [ttl: number, limit: number, blockDuration: number, remainingSeconds: number][] = [
+      [100_000, 5, 0, 100],
+      [100_000, 5, 300_000, 300],
+      [200_000 / 3, 5, 0, 67],
+      [100_000, 5, 200_000 / 3, 67],
+      [100_000, 2.5, 300_000, 300],
+      [100_000, 0, 0, 100],
+      [100_000, Infinity, 300_000, 100],
+      [100_000, 5, Infinity, Number.MAX_SAFE_INTEGER / 1000],
+      [0, 5, 0, 0],
+    ];
+    for (const [ttl, limit, blockDuration, remainingSeconds] of cases) {
+      const key = `${ttl}:${limit}:${blockDuration}`;
+      const hit = (storage: ThrottlerStorage) => storage.increment(key, ttl, limit, blockDuration, 'default');
+      const passed = async (storage: ThrottlerStorage) =>
+        (await Promise.all(Array.from({ length: 20 }, () => hit(storage)))).filter((one) => !one.isBlocked)
+          .length;
+      expect({ key, passed: await passed(ours) }).toEqual({ key, passed: await passed(theirs) });
+      expect((await hit(ours)).timeToBlockExpire).toBeCloseTo(remainingSeconds, -1.5);
+    }
+
+    const hits = async (name: string) => (await ours.increment('ada', 60_000, 5, 0, name)).totalHits;
+    expect([await hits('short'), await hits('short'), await hits('long')]).toEqual([1, 2, 1]);
+    await master.command('PEXPIRE', 'throttle:short:ada', 0);
+    expect(await hits('short')).toBe(1);
   });
 
   test('instances share the rate limit, which does not apply to the metrics', async () => {

@@ -11,7 +11,7 @@ import { setVariables } from './servers.js';
 
 test('the service runs on mocks, without Redis', async () => {
   setVariables({ REDIS_URL: 'redis://unused' }); // the factories still call optionsFromEnv()
-  const redis = { set: vi.fn<() => Promise<string>>().mockResolvedValue('OK') };
+  const redis = { eval: vi.fn<() => Promise<number>>().mockResolvedValue(1) };
   const queue = { add: vi.fn<() => Promise<void>>().mockResolvedValue(), on() {} };
 
   const builder = Test.createTestingModule({ imports: [AppModule] });
@@ -26,7 +26,7 @@ test('the service runs on mocks, without Redis', async () => {
 
   const order = { id: 1, item: 'tea' };
   await module.get(OrdersService).place(order);
-  expect(redis.set).toHaveBeenCalledWith('order:1', 'tea');
+  expect(JSON.stringify(redis.eval.mock.calls)).toMatch(/"order:1".*"tea"/);
   expect(queue.add).toHaveBeenCalledWith('ship', order, { jobId: 'order-1' });
   expect(await module.get(PricesController).find('tea')).toEqual({ item: 'tea', price: 3 });
 });

@@ -4,7 +4,7 @@ import type { INestApplication } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { register } from '@prometheus-io/client';
 import type { Queue } from 'bullmq';
-import { onTestFinished, vi } from 'vitest';
+import { type Mock, onTestFinished, vi } from 'vitest';
 import { AppModule } from '../src/app.module.js';
 import { RedisModule } from '../src/redis/index.js';
 import { RedisIoAdapter } from '../src/redis/socket-io.adapter.js';
@@ -18,6 +18,7 @@ export interface Service {
   app: INestApplication;
   url: string;
   queue: Queue;
+  logError: Mock<(error: unknown) => void>;
   get(path: string): Promise<Response>;
   put(path: string, body: object): Promise<Response>;
 }
@@ -28,11 +29,12 @@ export async function startService(library: string): Promise<Service> {
   const warnings = vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => warnings.mockRestore());
 
+  const logError = vi.fn<(error: unknown) => void>();
   const wiring = (await import(`../src/redis/${library}.module.ts`)) as { RedisModule: typeof RedisModule };
   const module = await Test.createTestingModule({ imports: [AppModule] })
     .overrideModule(RedisModule)
     .useModule(wiring.RedisModule)
-    .setLogger({ log() {}, warn() {}, error() {} })
+    .setLogger({ log() {}, warn() {}, error: logError })
     .compile();
   const app = module.createNestApplication();
   onTestFinished(async () => {
@@ -48,6 +50,7 @@ export async function startService(library: string): Promise<Service> {
     app,
     url,
     queue: app.get<Queue>(getQueueToken('orders-producer')),
+    logError,
     get: (path) => fetch(url + path),
     put: (path, body) => fetch(url + path, { method: 'PUT', headers, body: JSON.stringify(body) }),
   };

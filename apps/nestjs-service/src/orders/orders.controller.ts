@@ -1,13 +1,5 @@
-import {
-  BadRequestException,
-  Body,
-  Controller,
-  Get,
-  NotFoundException,
-  Param,
-  ParseIntPipe,
-  Put,
-} from '@nestjs/common';
+import { BadRequestException, Body, Controller, Get, NotFoundException, Param, Put } from '@nestjs/common';
+import { OrderIdPipe } from './order-id.pipe.js';
 import { OrdersService } from './orders.service.js';
 
 @Controller('orders')
@@ -16,13 +8,13 @@ export class OrdersController {
 
   /** The caller chooses the ID, so that it can repeat a request that has failed. */
   @Put(':id')
-  async place(@Param('id', ParseIntPipe) id: number, @Body('item') item: unknown) {
+  async place(@Param('id', OrderIdPipe) id: number, @Body('item') item: unknown) {
     if (typeof item !== 'string') throw new BadRequestException('item must be a string');
     await this.orders.place({ id, item });
   }
 
   @Get(':id')
-  async find(@Param('id', ParseIntPipe) id: number) {
+  async find(@Param('id', OrderIdPipe) id: number) {
     const order = await this.orders.find(id);
     if (!order) throw new NotFoundException();
     return order;

@@ -21,6 +21,7 @@ import { OrdersService } from './orders.service.js';
           backoff: { type: 'exponential', delay: 2000 },
           // BullMQ ignores a repeated job ID only while it stores the job.
           removeOnComplete: { age: 86_400 },
+          removeOnFail: { age: 7 * 86_400 },
         },
         // These two make the client's timeout apply before the first connection too.
         skipWaitingForReady: true,

@@ -1,6 +1,6 @@
 import { BullModule } from '@nestjs/bullmq';
 import { CacheModule } from '@nestjs/cache-manager';
-import { Logger, Module } from '@nestjs/common';
+import { Global, Logger, Module } from '@nestjs/common';
 import { ConfigService } from '@nestjs/config';
 import { ThrottlerModule } from '@nestjs/throttler';
 import { register } from '@prometheus-io/client';
@@ -10,7 +10,9 @@ import { getRedisToken, getResolverToken, SwitchmasterModule } from '@switchmast
 import { ioredis } from '@switchmaster/nestjs/ioredis';
 import { registerMetrics } from '@switchmaster/telemetry/prometheus';
 import type { Redis } from 'ioredis';
+import { commandTimeoutOf } from './command-timeout.js';
 import { RateLimitStorage } from './rate-limit.storage.js';
+import { RUN_SCRIPT, type RunScript } from './run-script.js';
 
 export type { Redis };
 
@@ -19,7 +21,7 @@ const connection = SwitchmasterModule.forRootAsync({
   inject: [ConfigService],
   useFactory: (config: ConfigService) => ({
     ...optionsFromEnv(),
-    client: ioredis({ durable: true, commandTimeout: Number(config.get('COMMAND_TIMEOUT_MS', 15_000)) }),
+    client: ioredis({ durable: true, commandTimeout: commandTimeoutOf(config) }),
   }),
 });
 
@@ -41,6 +43,11 @@ const limiterConnection = SwitchmasterModule.forRootAsync({
   }),
 });
 
+function scriptRunner(client: Redis): RunScript {
+  return (script, key, args) => client.eval(script, 1, key, ...args);
+}
+
+@Global()
 @Module({
   imports: [
     connection,
@@ -66,9 +73,12 @@ const limiterConnection = SwitchmasterModule.forRootAsync({
       inject: [getRedisToken('limiter')],
       useFactory: (client: Redis) => ({
         throttlers: [{ ttl: 60_000, limit: 100 }],
-        storage: new RateLimitStorage((script, key, args) => client.eval(script, 1, key, ...args)),
+        // Requests pass while Redis cannot reply.
+        storage: new RateLimitStorage((...args) => scriptRunner(client)(...args).catch(() => [0, 0])),
       }),
     }),
   ],
+  providers: [{ provide: RUN_SCRIPT, inject: [getRedisToken()], useFactory: scriptRunner }],
+  exports: [RUN_SCRIPT],
 })
 export class RedisModule {}

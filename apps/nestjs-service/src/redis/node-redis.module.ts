@@ -1,6 +1,6 @@
 import { BullModule } from '@nestjs/bullmq';
 import { CacheModule } from '@nestjs/cache-manager';
-import { Logger, Module } from '@nestjs/common';
+import { Global, Logger, Module } from '@nestjs/common';
 import { ConfigService } from '@nestjs/config';
 import { ThrottlerModule } from '@nestjs/throttler';
 import { register } from '@prometheus-io/client';
@@ -10,7 +10,9 @@ import { getRedisToken, getResolverToken, SwitchmasterModule } from '@switchmast
 import { nodeRedis } from '@switchmaster/nestjs/node-redis';
 import { registerMetrics } from '@switchmaster/telemetry/prometheus';
 import type { RedisClientType as Redis } from 'redis';
+import { commandTimeoutOf } from './command-timeout.js';
 import { RateLimitStorage } from './rate-limit.storage.js';
+import { RUN_SCRIPT, type RunScript } from './run-script.js';
 
 export type { Redis };
 
@@ -21,7 +23,8 @@ const connection = SwitchmasterModule.forRootAsync({
     ...optionsFromEnv(),
     client: nodeRedis({
       durable: true,
-      commandOptions: { timeout: Number(config.get('COMMAND_TIMEOUT_MS', 15_000)) },
+      // Without `rejectInFlight`, a timeout does not apply to a command that was sent to a hung master.
+      commandOptions: { timeout: commandTimeoutOf(config), rejectInFlight: true },
     }),
   }),
 });
@@ -39,12 +42,16 @@ const limiterConnection = SwitchmasterModule.forRootAsync({
   connectionName: 'limiter',
   useFactory: () => ({
     ...optionsFromEnv(),
-    // Without `rejectInFlight`, the timeout does not apply to a command that was sent to a hung master.
     client: nodeRedis({ disableOfflineQueue: true, commandOptions: { timeout: 250, rejectInFlight: true } }),
     logger: false,
   }),
 });
 
+function scriptRunner(client: Redis): RunScript {
+  return (script, key, args) => client.eval(script, { keys: [key], arguments: args });
+}
+
+@Global()
 @Module({
   imports: [
     connection,
@@ -70,11 +77,12 @@ const limiterConnection = SwitchmasterModule.forRootAsync({
       inject: [getRedisToken('limiter')],
       useFactory: (client: Redis) => ({
         throttlers: [{ ttl: 60_000, limit: 100 }],
-        storage: new RateLimitStorage((script, key, args) =>
-          client.eval(script, { keys: [key], arguments: args }),
-        ),
+        // Requests pass while Redis cannot reply.
+        storage: new RateLimitStorage((...args) => scriptRunner(client)(...args).catch(() => [0, 0])),
       }),
     }),
   ],
+  providers: [{ provide: RUN_SCRIPT, inject: [getRedisToken()], useFactory: scriptRunner }],
+  exports: [RUN_SCRIPT],
 })
 export class RedisModule {}
