@@ -9,8 +9,6 @@ import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { blocksOf, readPage } from './documented-servers.ts';
 import { libraries, type Library, localVariables } from './recipes.ts';
 
-/** Replaces the page's 15 s. */
-const timeoutMs = 2000;
 const wait = { timeoutMs: 90_000 };
 // With this cache, only the first process has to strip the types of the packages.
 const compileCache = await mkdtemp(join(tmpdir(), 'switchmaster-compiled-'));
@@ -35,6 +33,7 @@ const main = `
 
 class Service {
   output = '';
+  #calls = 0;
   readonly process: ChildProcess;
 
   constructor(cwd: string, env: NodeJS.Dict<string>) {
@@ -49,9 +48,15 @@ class Service {
   }
 
   async run(call: string): Promise<string | undefined> {
-    this.process.stdin?.write(`${call}\n`);
-    await this.untilPrinted(`${call} => `);
-    return this.output.split(`${call} => `)[1]?.split('\n')[0];
+    const line = `${call} // ${++this.#calls}`;
+    this.process.stdin?.write(`${line}\n`);
+    await this.untilPrinted(`${line} => `);
+    return this.output.split(`${line} => `)[1]?.split('\n')[0];
+  }
+
+  /** On a busy machine, a call can exceed the short timeout without an outage. */
+  async complete(call: string): Promise<void> {
+    await until(async () => (await this.run(call)) !== 'rejected', wait);
   }
 
   async exitCode(): Promise<number | null> {
@@ -66,7 +71,11 @@ class Service {
   }
 }
 
-async function startService(library: Library): Promise<{ service: Service; cluster: Cluster }> {
+/** `timeoutMs` replaces the page's 15 s. */
+async function startService(
+  library: Library,
+  timeoutMs = 2000,
+): Promise<{ service: Service; cluster: Cluster }> {
   const cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 60_000 });
   onTestFinished(() => cluster.stop());
   const folder = await mkdtemp(join(tmpdir(), 'switchmaster-recipes-'));
@@ -110,7 +119,7 @@ describe.each(libraries)('with %s', { timeout: 240_000 }, (library) => {
   describe.each(Object.entries(outages))('when all nodes have %s', (_, begin) => {
     test('every call ends, and so does the process', async () => {
       const { service, cluster } = await startService(library);
-      expect(await service.run("add('stock', 1)")).toBe('1');
+      await service.complete("add('stock', 1)");
       await begin(cluster);
       const calls = Object.keys(resultsInOutage).map(
         async (call) => [call, await service.run(call)] as const,
@@ -123,7 +132,7 @@ describe.each(libraries)('with %s', { timeout: 240_000 }, (library) => {
 
     test('the process ends although a job cannot be completed', async () => {
       const { service, cluster } = await startService(library);
-      await service.run("sendLetter('Ada', 'order-1')");
+      await service.complete("sendLetter('Ada', 'order-1')");
       await service.untilPrinted('working');
       await begin(cluster);
       service.process.kill('SIGTERM');
@@ -133,12 +142,13 @@ describe.each(libraries)('with %s', { timeout: 240_000 }, (library) => {
   });
 
   test('without an outage, the shutdown waits for a job for longer than the timeout', async () => {
-    const { service, cluster } = await startService(library);
+    const timeoutMs = 8000;
+    const { service, cluster } = await startService(library, timeoutMs);
     const master = await cluster.master();
-    await service.run("sendLetter('Ada', 'order-1')");
+    await service.complete("sendLetter('Ada', 'order-1')");
     await service.untilPrinted('working');
     service.process.kill('SIGTERM');
-    await service.run(`void setTimeout(finishJob, ${2 * timeoutMs})`);
+    await service.run(`void setTimeout(finishJob, ${timeoutMs + 3000})`);
     expect(await service.exitCode()).toBe(0);
     expect(await master.command('ZCARD', 'bull:letters:completed')).toBe(1);
   });

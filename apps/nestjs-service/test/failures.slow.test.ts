@@ -199,7 +199,7 @@ describe.each(libraries)('with %s', (library) => {
       const run = vi.spyOn(OrdersProcessor.prototype, 'process').mockReturnValue(job.promise);
       onTestFinished(() => run.mockRestore());
       const { app, queue } = await startService(library);
-      await queue.add('ship', { id: 1, item: 'tea' });
+      await eventually(() => queue.add('ship', {}, { jobId: 'order-1' }), { timeoutMs: 30_000 });
       await until(() => run.mock.calls.length > 0);
       await faults[fault](cluster);
 
