@@ -113,6 +113,12 @@ export const unsynchronizedFormerMaster: Omit<History, 'seed'> = withFaults(2, 3
   { afterMs: 2300, fault: { at: 'node', which: 1, what: 'freeze' } },
 ]);
 
+/** A second failover returns to A soon after its demotion, while some sentinels still see it as a master. */
+export const returnToFormerMaster: Omit<History, 'seed'> = withFaults(2, 2000, [
+  { afterMs: 300, fault: { at: 'sentinel', which: 0, what: 'failover' } },
+  { afterMs: 6000, fault: { at: 'sentinel', which: 0, what: 'failover' } },
+]);
+
 /** A hangs, and the leader crashes at its announcement. Both return together, after the hold has expired. */
 export const lateAnnouncement: Omit<History, 'seed'> = withFaults(3, 4800, [
   { afterMs: 200, fault: { at: 'step', step: '+promoted-slave', whom: 'leader', what: 'crash' } },
@@ -134,6 +140,7 @@ const withReturningReplica = (which: number, hasBackup: boolean): Omit<History, 
 };
 
 export const otherReplicaReturns: Omit<History, 'seed'> = withReturningReplica(2, false);
+export const promotedReplicaReturns: Omit<History, 'seed'> = withReturningReplica(1, false);
 export const replicaReturnsBesideBackup: Omit<History, 'seed'> = withReturningReplica(1, true);
 
 export const deniedSentinelMaster: Finding = history({

@@ -10,7 +10,9 @@ import {
   lateAnnouncement,
   longStall,
   otherReplicaReturns,
+  promotedReplicaReturns,
   replicaReturnsBesideBackup,
+  returnToFormerMaster,
   returnWithinStall,
   sentinelSetUpAgain,
   stallAtSecondSelection,
@@ -187,6 +189,24 @@ export const mutants: readonly Mutant[] = [
       awaitsAnnouncement: (topology, successor) =>
         topology.failover?.confirmedAt !== undefined || awaitsAnnouncement(topology, successor),
     },
+  },
+  {
+    what: 'the role of a candidate is forgotten whenever it shows that the promotion is undone',
+    breaks: 'holds end',
+    kind: 'late',
+    fixed: { ...leaderLostAfterPromotion, limitMs: 25_000 },
+    subject: withStep((before, observation, now) => {
+      const { failover } = before;
+      const isDemoted = observation.type === 'role' && observation.role.kind === 'replica';
+      if (!isDemoted || !failover?.confirmedAt || !sameAddress(observation.address, failover.candidate))
+        return step(before, observation, now);
+      const roles = new Map([...before.roles].filter(([key]) => key !== addressKey(failover.candidate)));
+      return step(
+        { ...before, roles, failover: { ...failover, promotedAt: undefined } },
+        { type: 'tick' },
+        now,
+      );
+    }),
   },
   {
     what: 'a promotion whose leader is lost is awaited forever',
@@ -392,6 +412,14 @@ export const mutants: readonly Mutant[] = [
     subject: rewritingReports(() => ({ undemoted: [] })),
   },
   {
+    what: 'traffic moves early to a former master, although it should wait for the announcement',
+    breaks: 'no write is lost',
+    fixed: returnToFormerMaster,
+    subject: withStep((before, observation, now) =>
+      step({ ...before, settings: { ...before.settings, switchOn: 'promotion' } }, observation, now),
+    ),
+  },
+  {
     what: 'a report from before the selection allows an early move to a former master',
     breaks: 'no write is lost',
     kind: 'planned',
@@ -493,6 +521,12 @@ export const mutants: readonly Mutant[] = [
     what: 'a replica confirms in place of another long after its return',
     breaks: 'no write is lost',
     fixed: otherReplicaReturns,
+    subject: neverCountingAgain,
+  },
+  {
+    what: 'a replica that was down is not counted long after its return, and is promoted',
+    breaks: 'no write is lost',
+    fixed: promotedReplicaReturns,
     subject: neverCountingAgain,
   },
   {

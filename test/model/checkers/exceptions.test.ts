@@ -1,9 +1,30 @@
 import { expect, test } from 'vitest';
-import { exceptions, type Loss } from './exceptions.ts';
+import { realTimings, shortTimings } from '../servers/timings.ts';
+import { durableExceptions, exceptions, type Loss } from './exceptions.ts';
 
 /** `loss` needs only the fields that this exception reads. */
 function allows(id: string, loss: object): boolean | undefined {
-  return exceptions.find((one) => one.id === id)?.allows(loss as Loss);
+  return [...exceptions, ...durableExceptions].find((one) => one.id === id)?.allows(loss as Loss);
+}
+
+/** A write to A, which a second failover has promoted, and which a sentinel then demotes. */
+function lossAtDemotion(
+  first: object,
+  conversion: object,
+  timings = realTimings,
+  switchOn = 'promotion',
+): object {
+  const second = { master: 'B', candidate: 'A', startedAt: 60_000, announcedAt: 61_000 };
+  const world = {
+    timings,
+    failovers: [{ master: 'A', candidate: 'B', announcedAt: 50_000, ...first }, second],
+    conversions: [{ name: 'A', of: 'B', at: 61_100, ...conversion }],
+  };
+  return {
+    simulation: { world, history: { options: { switchOn } } },
+    run: { node: { name: 'A' }, at: 60_500 },
+    undone: { failover: second },
+  };
 }
 
 test.each([
@@ -15,17 +36,28 @@ test.each([
   ['no sentinel has demoted this node', {}, { name: 'C' }, false],
   ['the node becomes a replica of a third one', {}, { of: 'C' }, false],
 ])('judges a write to a master that is demoted, if %s', (_, first, conversion, isAllowed) => {
-  const second = { master: 'B', candidate: 'A', startedAt: 60_000, announcedAt: 61_000 };
-  const world = {
-    failovers: [{ master: 'A', candidate: 'B', announcedAt: 50_000, ...first }, second],
-    conversions: [{ name: 'A', of: 'B', at: 61_100, ...conversion }],
-  };
-  const loss = {
-    simulation: { world },
-    run: { node: { name: 'A' }, at: 60_500 },
-    undone: { failover: second },
-  };
-  expect(allows('loss-repeated-demotion', loss)).toBe(isAllowed);
+  expect(allows('loss-repeated-demotion', lossAtDemotion(first, conversion))).toBe(isAllowed);
+});
+
+test.each([
+  ['promotion', true],
+  ['announcement', false],
+])(
+  'judges a demotion before the announcement with short intervals and switchOn: %s',
+  (switchOn, isAllowed) => {
+    const loss = lossAtDemotion({}, { at: 60_900 }, shortTimings, switchOn);
+    expect(allows('loss-repeated-demotion', loss)).toBe(isAllowed);
+  },
+);
+
+test.each([
+  ['a later failover promotes it', 'B', { startedAt: 1100 }, true],
+  ['an operator promotes it', 'B', undefined, true],
+  ['its failover had begun', 'B', { startedAt: 900 }, false],
+  ['another replica is promoted', 'C', { startedAt: 1100 }, false],
+])('judges a durable write while a replica is marked as down, if %s', (_, node, failover, isAllowed) => {
+  const loss = { run: { at: 1000, down: ['B'] }, next: { node, at: 1200, failover } };
+  expect(allows('loss-replica-down', loss)).toBe(isAllowed);
 });
 
 test.each([
