@@ -17,7 +17,7 @@ jobs:
   check:
     name: check (${{ matrix.group }})
     runs-on: ubuntu-latest
-    # `.ci/run` installs servers and a browser from Debian.
+    # `.ci/run` installs a server and a browser from Debian.
     container: { image: 'node:26-bookworm', options: --init }
     timeout-minutes: 120
     strategy:
@@ -28,6 +28,10 @@ jobs:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
+      # Without micromamba, Valkey 9 would come from Debian's unstable release, which changes daily.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - run: git config --global --add safe.directory '*'
       - run: .ci/run ${{ matrix.group }}
 

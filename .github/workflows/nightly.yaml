@@ -12,7 +12,7 @@ permissions:
 jobs:
   search:
     runs-on: ubuntu-latest
-    # `.ci/run` installs servers and a browser from Debian.
+    # `.ci/run` installs a server and a browser from Debian.
     container: { image: 'node:26-bookworm', options: --init }
     timeout-minutes: 240
     steps:
@@ -20,6 +20,10 @@ jobs:
         with:
           # The model loads the last release, so it needs all commits and tags.
           fetch-depth: 0
+      # Without micromamba, Valkey 9 would come from Debian's unstable release, which changes daily.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - run: git config --global --add safe.directory '*'
       # A search counts up from its seed, so the seeds of two days must be far apart.
       - name: Take the seed from the date

@@ -35,7 +35,7 @@ export function debianServer(which) {
   } catch (cause) {
     rmSync(folder, { recursive: true, force: true });
     const fix =
-      'If apt rejects the signature, update the package debian-archive-keyring. Or install micromamba (https://mamba.readthedocs.io), which provides redis-8 and valkey-9.';
+      'If apt rejects the signature, update the package debian-archive-keyring. If the release has expired, use another mirror. Or install micromamba (https://mamba.readthedocs.io), which provides redis-8 and valkey-9.';
     throw new Error(`${which} could not be downloaded and verified. ${fix}\n${cause.message}`, { cause });
   }
   for (const file of files) {
