@@ -4,10 +4,13 @@ import { eventually, startCluster } from '@switchmaster/testing';
 import { run } from './install.mjs';
 import { ApplicationProcess } from './process.mjs';
 
-/** The maximum duration of a request: the application's command timeout plus a margin. */
-const requestMs = 3000;
+const marginMs = 1000;
+/** The maximum duration of a request: the application's command timeout plus the margin. */
+const requestMs = 2000 + marginMs;
 /** Likewise for health checks, whose timeout is 500 ms. */
 const healthMs = 1000;
+/** Longer than a failover whose first election fails. */
+const abortMs = 60_000;
 const shutdownMs = 5000;
 const bootMs = 8000;
 
@@ -15,13 +18,13 @@ const bootMs = 8000;
 function startLoad(application, users = 20) {
   const [increments, checks, doubles] = [[], [], []];
   const stopping = new AbortController();
-  const loop = async (method, path, results, pauseMs) => {
+  const loop = async (method, path, results, pauseMs, timeoutMs) => {
     while (!stopping.signal.aborted) {
-      results.push(await application.request(method, path));
+      results.push(await application.request(method, path, timeoutMs));
       await sleep(pauseMs);
     }
   };
-  const loops = Array.from({ length: users }, () => loop('POST', '/counter', increments, 10));
+  const loops = Array.from({ length: users }, () => loop('POST', '/counter', increments, 10, abortMs));
   loops.push(loop('GET', '/ready', checks, 50), loop('GET', '/doubles/21', doubles, 50));
   const stop = async () => {
     stopping.abort();
@@ -38,7 +41,7 @@ function longest(results) {
   return Math.round(Math.max(0, ...results.map(({ tookMs }) => tookMs)));
 }
 
-async function during(cluster, application, fault) {
+async function during(cluster, application, fault, maxRequestMs = () => requestMs) {
   const load = startLoad(application);
   try {
     await eventually(() => acknowledged(load) > 200, { timeoutMs: 10_000, what: 'the application to work' });
@@ -50,7 +53,10 @@ async function during(cluster, application, fault) {
     await load.stop();
   }
   assert.ok(application.isRunning, `the application exited\n${application.output}`);
-  assert.ok(longest(load.increments) < requestMs, `a request took ${longest(load.increments)} ms`);
+  assert.ok(
+    longest(load.increments) < maxRequestMs(),
+    `a request took ${longest(load.increments)} ms, with a limit of ${maxRequestMs()} ms`,
+  );
   assert.ok(longest(load.checks) < healthMs, `a health check took ${longest(load.checks)} ms`);
   assert.ok(
     load.checks.every(({ status }) => status === 200 || status === 503),
@@ -69,13 +75,20 @@ async function waitUntilHealthy(application) {
   await eventually(check, { timeoutMs: 5000, what: 'every route to work again' });
 }
 
-async function failover(cluster, application, fault) {
+/** With `hasTimeout: false`, a request may last until the sentinels have replaced the master. */
+async function failover(cluster, application, fault, { hasTimeout = true } = {}) {
   const old = await cluster.master();
-  const load = await during(cluster, application, async () => {
+  let outageMs = 0;
+  const replaceMaster = async () => {
+    const startedAt = performance.now();
     await fault(old);
     await cluster.masterAfter(old);
+    outageMs = Math.round(performance.now() - startedAt);
     await waitUntilHealthy(application);
-  });
+  };
+  const load = await during(cluster, application, replaceMaster, () =>
+    hasTimeout ? requestMs : outageMs + marginMs,
+  );
   const master = await cluster.masterAfter(old);
   const count = Number(await master.command('GET', 'count'));
   return { load, count };
@@ -115,8 +128,12 @@ const scenarios = {
     const { load, count } = await failover(cluster, application, (old) => cluster.kill(old));
     return summary(load, count);
   },
-  'frozen master': async (cluster, application) => {
-    const { load, count } = await failover(cluster, application, (old) => cluster.freeze(old));
+  'frozen master': async (cluster, application, library) => {
+    // The timeout of node-redis does not apply to a command that has been sent.
+    const hasTimeout = library !== 'node-redis';
+    const { load, count } = await failover(cluster, application, (old) => cluster.freeze(old), {
+      hasTimeout,
+    });
     return summary(load, count);
   },
   'all sentinels die, then all nodes, then everything restarts': async (cluster, application) => {
@@ -167,7 +184,7 @@ async function scenario(folder, library, body) {
       cluster,
       folder,
       library,
-      async (application) => `${await body(cluster, application)}; `,
+      async (application) => `${await body(cluster, application, library)}; `,
     );
   } finally {
     await cluster.stop();
