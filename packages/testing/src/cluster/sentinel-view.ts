@@ -41,11 +41,12 @@ export async function currentGroup(
   quorum: number,
 ): Promise<MonitoredGroup> {
   using client = await sentinel.client();
+  // The epoch comes first. A sentinel that got the old master with a failover's new epoch would never switch.
+  const row = toRow(await client.command('SENTINEL', 'MASTER', name));
   const address = await client.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name);
   const [host, port] = toList(address);
   const master = { host: toText(host), port: Number(port) };
   const replicas = toRows(await client.command('SENTINEL', 'REPLICAS', name)).map(addressOf);
-  const row = toRow(await client.command('SENTINEL', 'MASTER', name));
   const others = replicas.filter((replica) => formatAddress(replica) !== formatAddress(master));
   return { name, master, replicas: others, quorum, epoch: Number(row['config-epoch']) };
 }
