@@ -2,7 +2,7 @@ import type { LostRun, WriterStats } from '@switchmaster/testing';
 import { describe, expect, test } from 'vitest';
 import { faults, type LossRisk } from '../src/chaos/faults.ts';
 import type { Plan } from '../src/chaos/plan.ts';
-import { type EpisodeRecord, violations } from '../src/chaos/invariants.ts';
+import { isResetAfterSelection, type EpisodeRecord, violations } from '../src/chaos/invariants.ts';
 
 const promotedMs = 3000;
 
@@ -92,3 +92,12 @@ function planOf(risks: readonly LossRisk[]): Plan {
 function run(fromMs: number, toMs: number, untilMs: number | undefined): LostRun {
   return { count: 5, fromMs, toMs, untilMs };
 }
+
+test.each([
+  [['+selected-slave', '+reset-master'], true],
+  [['+reset-master', '+selected-slave'], false],
+  [['+try-failover', '+reset-master'], false],
+  [['+selected-slave', '+switch-master'], false],
+])('after the events %j, a reset can explain sentinels that do not agree: %s', (channels, expected) => {
+  expect(isResetAfterSelection(channels.map((channel) => ({ channel })))).toBe(expected);
+});

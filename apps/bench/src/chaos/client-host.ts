@@ -1,3 +1,4 @@
+import { getHeapCodeStatistics } from 'node:v8';
 import {
   type Address,
   blockEventLoop,
@@ -100,8 +101,17 @@ export class ClientHost {
     blockEventLoop(ms);
   }
 
+  async fillJournals(): Promise<void> {
+    for (const client of this.#clients.values()) await client.fillJournal?.();
+  }
+
+  /** Leaves out compiled code, which grows by several MiB as more functions are optimized. */
   heapMiB(): number {
-    return heapUsed() / 2 ** 20;
+    // The buffers that a garbage collection frees still count until the next one.
+    heapUsed();
+    const used = heapUsed();
+    const code = getHeapCodeStatistics();
+    return (used - code.code_and_metadata_size - code.bytecode_and_metadata_size) / 2 ** 20;
   }
 
   /** Closes the clients. Returns the unhandled errors and the leaks of this process. */

@@ -4,8 +4,8 @@ import type { Observer } from '@switchmaster/testing';
 import type { ClientStats } from './client-host.ts';
 import type { ClientProcess } from './client-process.ts';
 import type { Plan } from './plan.ts';
-import type { Servers } from './servers.ts';
-import { violations } from './invariants.ts';
+import { type Servers, UnsettledError } from './servers.ts';
+import { isResetAfterSelection, violations } from './invariants.ts';
 
 export interface EpisodeResult {
   readonly number: number;
@@ -14,6 +14,8 @@ export interface EpisodeResult {
   /** Faults that could not be injected, such as a failover while another is in progress. */
   readonly refused: readonly string[];
   readonly violations: readonly string[];
+  /** Why the writes could not be verified, if `SENTINEL RESET` has broken the deployment. */
+  readonly skipped: string | undefined;
   /** The longest event-loop stall of this process. */
   readonly maxStallMs: number;
   readonly tookMs: number;
@@ -40,6 +42,7 @@ export async function runEpisode(
   const problems: string[] = [];
   const refused: string[] = [];
   let firstFaultMs = beganMs;
+  let skipped: string | undefined;
   try {
     await clients.call('start', `chaos:${number}`, perSecond);
     await clients.call('more', 20);
@@ -49,18 +52,20 @@ export async function runEpisode(
     await clients.call('more', 50);
     await clients.call('stop', 30_000);
     // A sentinel that saw the master down can still begin a failover after the restore.
-    const master = await servers.cluster.settled(undefined, { timeoutMs: 60_000 });
+    const master = await servers.settled();
     clientStats.push(...(await clients.verify(master.addresses.listen)));
-    await master.command('FLUSHALL');
+    await clients.call('fillJournals');
+    await servers.flush();
   } catch (error) {
-    problems.push(messageOf(error));
+    if (error instanceof UnsettledError && isResetAfterSelection(observer.events)) skipped = error.message;
+    else problems.push(messageOf(error));
   }
   delay.disable();
   const maxStallMs = Math.round(delay.max / 1e6);
   const masterChangesMs = [...masterRoleChanges(observer), ...replicaSelections(observer)];
   problems.push(...violations({ plan, beganMs: firstFaultMs, masterChangesMs, clientStats, maxStallMs }));
   const tookMs = performance.now() - beganMs;
-  return { number, plan, clientStats, refused, violations: problems, maxStallMs, tookMs };
+  return { number, plan, clientStats, refused, violations: problems, skipped, maxStallMs, tookMs };
 }
 
 /** Resolves when the faults are injected and the stalls are over. Returns the faults that could not be injected. */

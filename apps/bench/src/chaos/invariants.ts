@@ -31,6 +31,16 @@ export function isLossExpected({ plan, maxStallMs }: Pick<EpisodeRecord, 'plan' 
   );
 }
 
+/**
+ * Whether a sentinel was reset during or after a failover. It can then keep the old master with the new config epoch, or
+ * forget a replica that still follows the old master. Sentinel repairs neither.
+ */
+export function isResetAfterSelection(events: readonly { readonly channel: string }[]): boolean {
+  const channels = events.map(({ channel }) => channel);
+  const selected = channels.indexOf('+selected-slave');
+  return selected >= 0 && channels.includes('+reset-master', selected);
+}
+
 /** Tolerance for the observer noticing a new master late, especially on a busy machine. */
 const toleranceMs = 300;
 /** A connected replica has every write after this time. */

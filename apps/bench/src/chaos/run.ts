@@ -34,31 +34,37 @@ export async function runChaos(
   const endMs = performance.now() + seconds * 1000;
   const outcomes: EpisodeResult[] = [];
   const problems: string[] = [];
+  const trends: HeapTrend[] = [];
   let next = first;
+  const hasEpisodes = (): boolean => next < first + episodes && performance.now() < endMs;
 
-  /** Resolves with the heap trend of its client process. */
-  const runOnOneCluster = async (): Promise<HeapTrend | undefined> => {
+  /** Runs episodes on a new deployment. Resolves with whether another one must replace it. */
+  const runOnOneCluster = async (): Promise<boolean> => {
     await using servers = await Servers.start();
     await using clients = new ClientProcess();
     const { name, sentinels } = servers.cluster;
     await clients.connect(adapterClients, { name, sentinels, address: await servers.cluster.master() });
     const heapSamples: number[] = [];
-    while (next < first + episodes && performance.now() < endMs) {
+    while (hasEpisodes()) {
       const number = next++;
       const outcome = await runEpisode({ servers, clients, perSecond }, number, planOf(seed, number));
       outcomes.push(outcome);
       onOutcome(outcome);
       // After a violation the servers and the clients can be in any state.
-      if (outcome.violations.length > 0) return undefined;
+      if (outcome.violations.length > 0) return false;
+      if (outcome.skipped) break;
       heapSamples.push(await clients.call('heapMiB'));
     }
     problems.push(...(await clients.call('close')));
-    return heapTrend(heapSamples);
+    const trend = heapTrend(heapSamples);
+    if (trend) trends.push(trend);
+    return hasEpisodes();
   };
-  const trends = await Promise.all(Array.from({ length: Math.min(clusters, episodes) }, runOnOneCluster));
-  const [memory] = trends
-    .filter((trend) => trend !== undefined)
-    .toSorted((a, b) => growthOf(b) - growthOf(a));
+  const work = async (): Promise<void> => {
+    while (await runOnOneCluster());
+  };
+  await Promise.all(Array.from({ length: Math.min(clusters, episodes) }, work));
+  const [memory] = trends.toSorted((a, b) => growthOf(b) - growthOf(a));
   if (memory && growthOf(memory) > maxGrowthMiB) {
     problems.push(`memory grew from ${memory.firstMiB} to ${memory.lastMiB} MiB`);
   }

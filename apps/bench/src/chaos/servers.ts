@@ -1,7 +1,16 @@
-import { type Cluster, type ClusterNode, type ClusterSentinel, startCluster } from '@switchmaster/testing';
+import {
+  type Cluster,
+  type ClusterNode,
+  type ClusterSentinel,
+  eventually,
+  startCluster,
+} from '@switchmaster/testing';
 
 /** Source address of this process's clients. Each server has a different loopback address. */
 const clientSource = '127.0.0.1';
+
+/** The sentinels have not agreed on one master that all nodes replicate. */
+export class UnsettledError extends Error {}
 
 /** A deployment with methods to inject faults and to restore it. */
 export class Servers implements AsyncDisposable {
@@ -80,10 +89,30 @@ export class Servers implements AsyncDisposable {
     if (this.#replaced.size > this.#replacedAtLastReset) {
       // Replaced sentinels count towards the majority until `SENTINEL RESET` removes them.
       this.#replacedAtLastReset = this.#replaced.size;
-      await cluster.settled(undefined, { timeoutMs: 60_000 });
+      await this.settled();
       await cluster.resetSentinels();
     }
-    return await cluster.settled(undefined, { timeoutMs: 60_000 });
+    return await this.settled();
+  }
+
+  /** Resolves with the master once all other nodes replicate it. */
+  async settled(): Promise<ClusterNode> {
+    try {
+      return await this.cluster.settled(undefined, { timeoutMs: 60_000 });
+    } catch (cause) {
+      throw new UnsettledError((cause as Error).message, { cause });
+    }
+  }
+
+  /** Deletes all keys, and waits for the replicas, so that the next episode starts without lag. */
+  async flush(): Promise<void> {
+    const flushMaster = async (): Promise<void> => {
+      using client = await (await this.settled()).client();
+      await client.command('FLUSHALL');
+      await client.command('WAIT', this.cluster.nodes.length - 1, 0);
+    };
+    // A stall of this process, which proxies all servers, can cause another failover.
+    await eventually(flushMaster, { timeoutMs: 60_000, what: 'all nodes to be flushed' });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

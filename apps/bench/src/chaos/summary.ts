@@ -9,6 +9,8 @@ export interface Summary {
   readonly faults: Readonly<Record<string, number>>;
   /** The number of faults that could not be injected, such as a failover while another was in progress. */
   readonly refused: number;
+  /** The number of episodes that were not verified, because `SENTINEL RESET` had broken the deployment. */
+  readonly skipped: number;
   readonly clients: Readonly<Record<string, ClientSummary>>;
   /** One message for each broken guarantee, such as a write that was lost without a crash. */
   readonly violations: readonly string[];
@@ -63,6 +65,7 @@ export function summarize(seed: number, outcomes: readonly EpisodeResult[]): Sum
     episodes: outcomes.length,
     faults,
     refused: outcomes.reduce((sum, { refused }) => sum + refused.length, 0),
+    skipped: outcomes.filter(({ skipped }) => skipped !== undefined).length,
     clients,
     violations: outcomes.flatMap(({ number, violations }) =>
       violations.map((message) => `episode ${number}: ${message}`),
@@ -80,6 +83,7 @@ export function formatEpisode({
   clientStats,
   refused,
   violations,
+  skipped,
   tookMs,
 }: EpisodeResult): string {
   const steps = plan.steps
@@ -98,10 +102,12 @@ export function formatEpisode({
       .filter(Boolean)
       .join(', '),
   );
-  const head = `${violations.length > 0 ? 'FAILED' : 'ok    '} ${number}  ${(tookMs / 1000).toFixed(1)} s  ${steps}`;
+  const verdict = violations.length > 0 ? 'FAILED' : skipped ? 'skip  ' : 'ok    ';
+  const head = `${verdict} ${number}  ${(tookMs / 1000).toFixed(1)} s  ${steps}`;
   return [
     `${head}  |  ${clientResults.join('  |  ')}`,
     ...refused.map((message) => `       fault not injected: ${message}`),
+    ...(skipped ? [`       not verified after SENTINEL RESET: ${skipped}`] : []),
     ...violations.map((message) => `       ${message}`),
   ].join('\n');
 }

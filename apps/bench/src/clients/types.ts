@@ -42,6 +42,8 @@ export interface Client {
   readonly redis?: Redis;
   /** Cache stores only. */
   remove?(key: string): Promise<unknown>;
+  /** Brings a cache store's journal to the same size each time, so that its growth is not mistaken for a leak. */
+  fillJournal?(): Promise<void>;
   /** Reads back the writes for verification. Default: `MGET` on the master. */
   readonly readBack?: ReadMany;
   /** Drops the connection at once. */
