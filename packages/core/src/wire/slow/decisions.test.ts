@@ -18,7 +18,7 @@ const usual: Situation = {
   ...{ stage: 'silent', isPending: true, caller: 'retries', isMonitor: false, mayBeBalanced: false },
   ...{ isSameCaller: true, login: 'same' },
   ...{ waitedMs: 0, waitMs: 30_000, keptMs: 0, ageMs: 0 },
-  ...{ result: 'responded', wasSilent: false },
+  ...{ result: 'responded', wasSilent: false, kind: 'node' },
 };
 
 const decide = {
@@ -74,6 +74,7 @@ it.each<[keyof typeof decide, string, Partial<Situation>, string]>([
 
   ['probe', 'a first response', {}, 'router'],
   ['probe', 'the same behind a load balancer', balanced, 'suspect'],
+  ['probe', 'the same from a sentinel', { ...balanced, kind: 'sentinel' }, 'stuck'],
   ['probe', 'a response after silence', { wasSilent: true }, 'stuck'],
   ['probe', 'a response from another machine', { result: 'moved' }, 'stuck'],
 ])('%s: %s', (decision, _, situation, expected) => {

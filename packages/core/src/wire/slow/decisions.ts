@@ -1,3 +1,4 @@
+import type { ServerKind } from '../../address.ts';
 import type { ProbeResult } from './probe.ts';
 
 /* The rules that `slow-connections.ts` lists, without sockets or clocks. */
@@ -87,7 +88,7 @@ function isUsed({ stage }: Facts): boolean {
 /**
  * What a response to a probe shows about a pending handshake.
  *
- * - `stuck`: a new handshake would be done sooner.
+ * - `stuck`: a new handshake is likely to be done sooner.
  * - `suspect`: a load balancer has either reached a healthy server, or responded by itself.
  * - `router`: the address leads to one server, so the response has probably come from a router.
  */
@@ -97,12 +98,15 @@ export interface ProbeFacts {
   readonly result: Extract<ProbeResult, 'responded' | 'moved'>;
   /** Whether an earlier probe for this handshake had no response. */
   readonly wasSilent: boolean;
+  readonly kind: ServerKind;
   readonly mayBeBalanced: boolean;
 }
 
-export function findingOf({ result, wasSilent, mayBeBalanced }: ProbeFacts): Finding {
+export function findingOf({ result, wasSilent, kind, mayBeBalanced }: ProbeFacts): Finding {
   if (wasSilent || result === 'moved') return 'stuck';
-  return mayBeBalanced ? 'suspect' : 'router';
+  if (!mayBeBalanced) return 'router';
+  // A sentinel gets one handshake from each process, so it can afford a second. A node gets one from each client too.
+  return kind === 'sentinel' ? 'stuck' : 'suspect';
 }
 
 export interface ProbeResponse {

@@ -96,7 +96,7 @@ export class Handshake {
     this.#wasSilent ||= result === 'silent';
     if (result === 'silent' || result === 'inconclusive') return logProbe(endpoint, result);
     const mayBeBalanced = endpoint.mayBeBalanced?.() === true;
-    const finding = findingOf({ result, wasSilent: this.#wasSilent, mayBeBalanced });
+    const finding = findingOf({ result, wasSilent: this.#wasSilent, kind: endpoint.kind, mayBeBalanced });
     logProbe(endpoint, finding);
     this.response = { at: now(), finding };
     if (finding === 'stuck') replace();

@@ -20,7 +20,7 @@ const probeFindings: Readonly<Record<Finding | 'inconclusive' | 'silent', string
   silent: 'It has not responded in time.',
   router: 'It has responded, but that may have been a router.',
   suspect: 'It has responded, but that may have been a load balancer.',
-  stuck: 'It responds again, or leads to another machine now.',
+  stuck: 'It has responded sooner than the earlier connection.',
 };
 
 /** A handshake, or its socket. */

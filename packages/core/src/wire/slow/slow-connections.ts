@@ -24,14 +24,15 @@ import { maxWaitMs } from './slowness.ts';
  * 3. A monitor's socket is closed only by an attempt that checks for a dead connection, because that check also closes the
  *    clients' sockets. So it gets one more attempt where another socket would be closed.
  * 4. Each retry of a handshake probes the address (`probe.ts`), until a probe gets a response. The handshake is replaced at
- *    once if an earlier probe had none, or if another machine has responded. Any other response may come from a router.
+ *    once if an earlier probe had none, or if the response may come from another sentinel or has come from another machine.
+ *    Any other response may come from a router.
  * 5. After such a replacement, or any response from what may be a load balancer, a handshake is replaced after eight timeouts.
  *    Each further one waits about twice as long, until one completes. So the handshakes become rarer, and a queue drains.
  * 6. A connection that no attempt can continue on is closed.
  *
  * Where the address may be a load balancer, a new connection can reach a healthy server. So there:
  *
- * 7. A first reply gets extra time only after a slow handshake or a long silence. This applies to every sentinel too.
+ * 7. A first reply gets extra time only after a recent delay or a long silence. This applies to every sentinel too.
  * 8. A socket that is 30 s old gets no extra time.
  * 9. Another caller may continue on a connection only while its handshake or a reply is pending.
  */

@@ -12,6 +12,13 @@ it.each<[string, Delay[], Partial<AwaitedReply>, number]>([
   ['a new connection', [], { isFirst: true }, 30_000],
   ['a new connection through a load balancer', [], balanced, 0],
   ['the same after a slow handshake', [stall], { ...balanced, sentAt: 8000 }, 30_000],
+  ['the same after a short delay', [[0, 700]], { ...balanced, sentAt: 900 }, 2800],
+  [
+    'the same if that has followed longer ones',
+    [stall, again, [10_000, 10_600]],
+    { ...balanced, sentAt: 11_000 },
+    3000,
+  ],
   ['a load balancer that is silent for 10 s', [], { ...balanced, silentMs: 10_000 }, 0],
   ['the same after 30 s', [], { ...balanced, silentMs: 30_000 }, 5000],
   ['the same after an hour', [], { ...balanced, silentMs: 3_600_000 }, 30_000],

@@ -16,6 +16,7 @@ const repeatedTimeouts = 10;
 /** The last handshake or reply that a server has completed late. */
 export interface Slowness {
   readonly endedAt: number;
+  readonly tookMs: number;
   /** How long the next replies may take. */
   readonly nextWaitMs: number;
   /** Whether a quick reply has followed. */
@@ -27,8 +28,9 @@ export function recordDelay(last: Slowness | undefined, startedAt: number, ended
   // Commands that were in flight together have seen the same delay.
   const isRepeated =
     isSlowAt(last, startedAt) && (last.nextWaitMs > 0 || (startedAt >= last.endedAt && !last.hasRecovered));
-  const nextWaitMs = isRepeated ? Math.max(2 * (endedAt - startedAt), last.nextWaitMs) : 0;
-  return { endedAt, nextWaitMs: Math.min(nextWaitMs, maxWaitMs) };
+  const tookMs = endedAt - startedAt;
+  const nextWaitMs = isRepeated ? Math.max(2 * tookMs, last.nextWaitMs) : 0;
+  return { endedAt, tookMs, nextWaitMs: Math.min(nextWaitMs, maxWaitMs) };
 }
 
 export interface AwaitedReply {
@@ -47,9 +49,11 @@ export function replyWaitMs(
   slowness: Slowness | undefined,
   { sentAt, isFirst, mayBeProxy, silentMs, timeoutMs }: AwaitedReply,
 ): number {
-  if (isSlowAt(slowness, sentAt)) return isFirst ? maxWaitMs : slowness.nextWaitMs;
-  if (!isFirst) return 0;
+  const isSlow = isSlowAt(slowness, sentAt);
+  if (!isFirst) return isSlow ? slowness.nextWaitMs : 0;
   if (!mayBeProxy) return maxWaitMs;
+  // A short delay may be the start of a hang, which must not keep the connection on that server for long.
+  if (isSlow) return Math.min(Math.max(4 * slowness.tookMs, slowness.nextWaitMs), maxWaitMs);
   // A proxy can lead the next connection to a healthy server, or over a path that works again. But a server that only gets
   // to accept connections looks the same, so a long silence makes the handshakes less frequent.
   return Math.min(Math.max(0, silentMs - repeatedTimeouts * timeoutMs) / 4, maxWaitMs);
