@@ -6,7 +6,7 @@ export type CallName = (typeof callNames)[number];
 
 interface Entry {
   readonly key: string;
-  readonly value: { readonly id: number };
+  readonly value: unknown;
 }
 
 interface Call {

@@ -9,6 +9,7 @@ import { Redis } from 'ioredis';
 import type { Deployment } from '../../clients/types.ts';
 import { serveCalls } from '../../util/remote.ts';
 import { calls, type CallName } from './calls.ts';
+import { values, type ValueKind } from './values.ts';
 
 const namespace = 'bench';
 
@@ -16,7 +17,7 @@ const namespace = 'bench';
 const fillScript = `
   redis.call('FLUSHDB')
   for id = 0, ARGV[1] - 1 do
-    redis.call('SET', '${namespace}::row:' .. id, '{"value":{"id":' .. id .. '},"expires":9999999999999}')
+    redis.call('SET', '${namespace}::row:' .. id, ARGV[2])
   end`;
 
 export class CacheHost {
@@ -40,17 +41,18 @@ export class CacheHost {
   }
 
   /** Repeats a call, checks its effect, and returns the CPU time per key in microseconds. */
-  async run(name: CallName, size: number, repeats: number): Promise<number> {
+  async run(name: CallName, size: number, repeats: number, kind: ValueKind): Promise<number> {
     if (!this.#connected) throw new Error('Call connect() first.');
     const { cache, server } = this.#connected;
     const { effect, run } = calls[name];
-    const entries = Array.from({ length: size }, (_, id) => ({ key: `row:${id}`, value: { id } }));
+    const entries = Array.from({ length: size }, (_, id) => ({ key: `row:${id}`, value: values[kind] }));
+    const stored = JSON.stringify({ value: values[kind], expires: 9_999_999_999_999 });
     const keys = entries.map(({ key }) => key);
     let micros = 0;
     let result: unknown;
     for (let count = 0; count < repeats; count++) {
       if (count === 0 || effect === 'deletes')
-        await server.eval(fillScript, 0, effect === 'stores' ? 0 : size);
+        await server.eval(fillScript, 0, effect === 'stores' ? 0 : size, stored);
       const before = process.cpuUsage();
       result = await run(cache, entries, keys);
       const { user, system } = process.cpuUsage(before);

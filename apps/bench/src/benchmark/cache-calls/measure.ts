@@ -5,23 +5,33 @@ import { RemoteProcess } from '../../util/remote.ts';
 import { medianOf, resultOf, type Run, type ScenarioResult } from '../results.ts';
 import { callNames, type CallName } from './calls.ts';
 import type { CacheHost } from './client-main.ts';
+import { valueTitles, type ValueKind } from './values.ts';
+
+interface Size {
+  /** The number of keys. */
+  readonly size: number;
+  /** How often a call is repeated in each round. */
+  readonly repeats: number;
+  readonly value: ValueKind;
+}
 
 export interface CacheCallMethod {
   readonly rounds: number;
-  /** The numbers of keys, and how often a call is repeated in each round. */
-  readonly sizes: readonly { readonly size: number; readonly repeats: number }[];
+  readonly sizes: readonly Size[];
 }
 
 export const cacheCallMethod: CacheCallMethod = {
   rounds: 7,
   sizes: [
-    { size: 1, repeats: 1000 },
-    { size: 50, repeats: 100 },
-    { size: 20_000, repeats: 1 },
+    { size: 1, repeats: 1000, value: 'tiny' },
+    { size: 50, repeats: 100, value: 'tiny' },
+    { size: 20_000, repeats: 1, value: 'tiny' },
+    { size: 1, repeats: 200, value: 'html' },
+    { size: 1, repeats: 200, value: 'records' },
   ],
 };
 
-export const cacheCallIds: readonly string[] = cacheCallMethod.sizes.map(({ size }) => idOf(size));
+export const cacheCallIds: readonly string[] = cacheCallMethod.sizes.map(idOf);
 
 const ours = { name: 'switchmaster-cache-manager', kind: 'ours' } as const;
 const peer = { name: '@keyv/redis', kind: 'plain' } as const;
@@ -40,11 +50,11 @@ export async function measureCacheCalls({ rounds, sizes }: CacheCallMethod): Pro
     peerProcess.call('connect', false, deployment),
   ]);
   const results: ScenarioResult[] = [];
-  for (const { size, repeats } of sizes) {
-    const [ourRuns = [], peerRuns = []] = await alternate([ourProcess, peerProcess], rounds, size, repeats);
+  for (const size of sizes) {
+    const [ourRuns = [], peerRuns = []] = await alternate([ourProcess, peerProcess], rounds, size);
     results.push({
       scenario: idOf(size),
-      title: `${formatCount(size)} ${size === 1 ? 'key' : 'keys'}`,
+      title: titleOf(size),
       variant: 'µs of CPU time per key',
       figures: callNames.map((name) => ({ name, title: name, unit: 'µs' })),
       clients: [resultOf(ours, ourRuns), resultOf(peer, peerRuns)],
@@ -69,15 +79,14 @@ export function cacheCallTable(results: readonly ScenarioResult[]): [string[], s
 async function alternate(
   processes: readonly RemoteProcess<CacheHost>[],
   rounds: number,
-  size: number,
-  repeats: number,
+  { size, repeats, value }: Size,
 ): Promise<Run[][]> {
   const runs = processes.map((): Run[] => []);
   for (let run = 0; run <= rounds; run++) {
     const turns = processes.map((child) => ({ child, figures: {} as Record<string, number> }));
     for (const call of callNames)
       for (const { child, figures } of run % 2 === 0 ? turns : turns.toReversed())
-        figures[call] = await child.call('run', call, size, repeats);
+        figures[call] = await child.call('run', call, size, repeats, value);
     if (run > 0) for (const [at, { figures }] of turns.entries()) runs[at]?.push({ run, figures });
   }
   return runs;
@@ -87,6 +96,10 @@ function formatMicros(micros: number): string {
   return micros < 10 ? micros.toFixed(1) : formatCount(micros);
 }
 
-function idOf(size: number): string {
-  return `cache-calls-${size}`;
+function titleOf({ size, value }: Size): string {
+  return valueTitles[value] ?? `${formatCount(size)} ${size === 1 ? 'key' : 'keys'}`;
+}
+
+function idOf({ size, value }: Size): string {
+  return `cache-calls-${value === 'tiny' ? size : value}`;
 }
