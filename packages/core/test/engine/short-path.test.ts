@@ -69,6 +69,35 @@ test.each([
   expect([pipeline.receive(rest), pipeline.engine.answered]).toEqual([`$3\r\nab${rest}`, 3]);
 });
 
+test('replies stay on the short path wherever the second one is split', () => {
+  const [first, second] = [resp(':1'), resp('*2|$2|--|:-1')];
+  for (let at = 1; at < second.length; at++) {
+    const pipeline = new Pipeline();
+    pipeline.send(['GET a', 'GET b', 'GET c']);
+    const passed = [pipeline.receive(first + second.slice(0, at)), pipeline.receive(second.slice(at))];
+    expect([...passed, pipeline.main.shortPath.runs.length]).toEqual([first, second, 1]);
+  }
+});
+
+test('a large reply that is split between chunks arrives whole', () => {
+  const pipeline = new Pipeline();
+  const reply = resp(`$80000|${'x'.repeat(80_000)}`);
+  pipeline.send(['GET a', 'GET b']);
+  pipeline.receive(resp(':1') + reply.slice(0, 20_000));
+  expect(pipeline.receive(reply.slice(20_000))).toBe(reply);
+});
+
+test('an offset that is split between chunks is recorded and hidden', () => {
+  const pipeline = new Pipeline();
+  const info = (offset: number): string =>
+    resp(`$53|role:master|master_replid:A|master_repl_offset:${offset}|`);
+  pipeline.send(Array.from({ length: 201 }, () => 'INCR a'));
+  pipeline.receive(info(10) + resp(':1').repeat(200) + info(20).slice(0, -5));
+  expect(pipeline.receive(info(20).slice(-5))).toBe('');
+  pipeline.dispatch({ type: 'hold', connection: pipeline.main });
+  expect(pipeline.main.reader.inFlight.peek()?.offsets?.before).toEqual({ id: 'A', offset: 20 });
+});
+
 test('the offsets of a large batch are recorded and hidden, and none is queried inside a transaction', () => {
   const pipeline = new Pipeline();
   const lines = [...Array.from({ length: 199 }, () => 'INCR a'), 'MULTI', 'INCR a', 'EXEC', 'INCR b'];
