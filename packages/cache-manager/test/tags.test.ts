@@ -101,7 +101,7 @@ describe.each<[string, () => Keyv]>([
     'a second copy of Keyv 6',
     () => new secondCopies[6]({ store: bareStore({ layout: 'keyv' }), ttl: ttlMs }),
   ],
-])('the default TTL of %s', (_, open) => {
+])('the default TTL of %s', (__, open) => {
   it.each(['set', 'setMany'])('applies to everything but a counter in %s()', async (method) => {
     using _ = fixStep(1);
     const keyv = autoDisconnect(open());
