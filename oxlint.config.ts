@@ -271,7 +271,7 @@ export default defineConfig({
       rules: { 'typescript/consistent-type-imports': 'off' },
     },
     {
-      files: ['apps/**', 'scripts/**', 'test/{explorer,install,integration}/**', 'packages/cli/**'],
+      files: ['apps/**', 'scripts/**', 'test/{explorer,install,integration,manual}/**', 'packages/cli/**'],
       rules: { 'eslint/no-console': 'off', 'unicorn/no-process-exit': 'off' },
     },
   ],

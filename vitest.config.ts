@@ -6,11 +6,11 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const conditions = ['@switchmaster/source', 'module', 'node', 'development|production'];
 
 /** These tests count the open timers and sockets of their process, so they share it with no other package. */
-const core = ['packages/core/test/**/*.test.ts', 'test/model/**/*.test.ts'];
+const core = ['packages/core/test/**/*.test.ts', 'test/model/**/*.test.ts', 'test/manual/kit-fakes.test.ts'];
 /** In the testing package, the tests in src/ start servers too. */
 const onServers = [
   '{packages,apps,test}/*/test/**/*.test.ts',
-  'test/integration/**/*.test.ts',
+  'test/{integration,manual}/**/*.test.ts',
   'packages/testing/src/**/*.test.ts',
 ];
 /** Each of these files gets its own process. */

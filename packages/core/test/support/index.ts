@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TlsOptions } from 'node:tls';
+import { at } from '@switchmaster/test-support/at';
 import { assertNoLeaksOf } from '@switchmaster/test-support/leaks';
 import { loopback } from '@switchmaster/test-support/loopbacks';
 import {
@@ -211,12 +212,7 @@ function leading(sentinel: FakeSentinel, to?: FakeNode, state = 'none'): void {
   }));
 }
 
-/** The item at an index. Throws if there is none. */
-export function at<T>(items: readonly T[], index: number): T {
-  const item = items.at(index);
-  if (item === undefined) throw new Error(`there is no item ${index} of ${items.length}`);
-  return item;
-}
+export { at };
 
 /** Records a resolver's events by name, and its follower calls as strings. */
 export class Recorder {

@@ -39,7 +39,7 @@ test('the CA variables of options.md reach the master over TLS, with the passwor
 test('the esbuild command of clients.md bundles ioredis into an ES module that loads', async () => {
   const cwd = await tempFolder();
   await writeFile(join(cwd, 'app.js'), "import { Redis } from 'ioredis'; console.log(typeof Redis);");
-  const modules = join(import.meta.dirname, '../node_modules');
+  const modules = join(import.meta.dirname, 'node_modules');
   const env = { NODE_PATH: modules, PATH: [join(modules, '.bin'), process.env['PATH']].join(delimiter) };
   await run('sh', ['-ec', commandsWith(await readPage('reference/clients'), 'esbuild')], { cwd, env });
   const { stdout } = await run(process.execPath, ['app.mjs'], { cwd });

@@ -32,7 +32,7 @@ export interface DocumentedServers {
 }
 
 export function readPage(name: string): Promise<string> {
-  return readFile(new URL(`../../../docs/${name}.md`, import.meta.url), 'utf8');
+  return readFile(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
 }
 
 /** The code blocks of a page that have this language. */

@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => cluster.stop());
 
 const read = (page: string): Promise<string> =>
-  readFile(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8');
+  readFile(new URL(`../../docs/${page}.md`, import.meta.url), 'utf8');
 
 /** Runs the examples of a page, and returns the expected lines that they did not print. */
 async function missingOutput(page: string, sentinels: readonly Address[]): Promise<string[]> {

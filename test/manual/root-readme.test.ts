@@ -3,7 +3,7 @@ import { type Example, parseExamples, runExample } from '@switchmaster/test-supp
 import { retryOnStall, startCluster, until } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 
-const examples = parseExamples(await readFile(new URL('../../../README.md', import.meta.url), 'utf8'));
+const examples = parseExamples(await readFile(new URL('../../README.md', import.meta.url), 'utf8'));
 
 test('the program of the root README counts every write through a planned failover', async () => {
   expect(examples).toHaveLength(1);

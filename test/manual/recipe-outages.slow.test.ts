@@ -80,7 +80,7 @@ async function startService(
   onTestFinished(() => cluster.stop());
   const folder = await mkdtemp(join(tmpdir(), 'switchmaster-recipes-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  await symlink(join(import.meta.dirname, '../node_modules'), join(folder, 'node_modules'));
+  await symlink(join(import.meta.dirname, 'node_modules'), join(folder, 'node_modules'));
   for (const code of [...blocks, `// main.mjs\n${main}`]) {
     const [, name = '', only = library] = /^\/\/ (\w+\.mjs)(?:, for (\S+))?/.exec(code) ?? [];
     // On a busy machine, loading the sources can use up the 10 s for the startup.

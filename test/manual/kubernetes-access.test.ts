@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { eventually, serverBinary } from '@switchmaster/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 
-const manifest = await readFile(new URL('../../../../docs/kubernetes/redis.yaml', import.meta.url), 'utf8');
+const manifest = await readFile(new URL('../../docs/kubernetes/redis.yaml', import.meta.url), 'utf8');
 const run = promisify(execFile);
 const password = `a "b" 'c' \\n $d ü\nport 1`;
 const withSecret = (value: string): NodeJS.ProcessEnv => ({

@@ -3,11 +3,11 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { at } from '@switchmaster/test-support/at';
 import { type Address, eventually, startCluster } from '@switchmaster/testing';
 import { expect, it, onTestFinished } from 'vitest';
-import { at } from '../support/index.ts';
 
-const manifest = await readFile(new URL('../../../../docs/kubernetes/redis.yaml', import.meta.url), 'utf8');
+const manifest = await readFile(new URL('../../docs/kubernetes/redis.yaml', import.meta.url), 'utf8');
 const script = (name: string): string =>
   new RegExp(`${name}\\.sh: \\|\\n((?: {4}.*\\n)+)`).exec(manifest)?.[1] ?? 'exit 2';
 const hook = script('stop');
@@ -217,7 +217,7 @@ it.runIf(isLinux).each([
 });
 
 it('all Helm values that remove the sync delay also enable the append-only file', async () => {
-  const page = await readFile(new URL('../../../../docs/reference/helm.md', import.meta.url), 'utf8');
+  const page = await readFile(new URL('../../docs/reference/helm.md', import.meta.url), 'utf8');
   const blocks = page.split('```').filter((block) => /^yaml.*repl-diskless-sync-delay/s.test(block));
   expect(blocks.length).toBeGreaterThan(0);
   for (const block of blocks) expect(block).toMatch(/^ +(- )?appendonly( yes|: 'yes')/m);

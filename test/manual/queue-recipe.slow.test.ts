@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 
 /** Starts the producer and the worker of recipes.md, without their logging. */
 async function startRecipe({ sentinels }: Cluster): Promise<Queue> {
-  const page = await readFile(new URL('../../../docs/recipes.md', import.meta.url), 'utf8');
+  const page = await readFile(new URL('../../docs/recipes.md', import.meta.url), 'utf8');
   const example = joinFiles(page, ['redis', 'queue']);
   const resolver = "const deployment = { name: 'mymaster', sentinels: ['s1:26379'] }, resolver = deployment;";
   const code = resolver + example.code.replaceAll(/console\.\w+/g, 'void ');

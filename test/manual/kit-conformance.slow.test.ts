@@ -11,8 +11,8 @@ async function exampleWith(page: string, text: string): Promise<Example> {
   return examples.find(({ code }) => code.includes(text)) as Example;
 }
 
-const client = await exampleWith('../../README.md', 'function send(');
-const suite = await exampleWith('../../../testing/README.md', 'adapterConformance<');
+const client = await exampleWith('../../packages/core/README.md', 'function send(');
+const suite = await exampleWith('../../packages/testing/README.md', 'adapterConformance<');
 const clientModule = `
   import { createFailoverStream } from '@switchmaster/core';
   import Parser from 'redis-parser';
