@@ -147,6 +147,20 @@ describe.each(libraries)('with %s', (library) => {
     expect(await hits('short')).toBe(1);
   });
 
+  test('the limiter refuses a setting that is no number, and leaves no count that never expires', async () => {
+    const master = await (await startServers(servers)).master();
+    const { app } = await startService(library);
+    const storage = new RateLimitStorage(app.get<RunScript>(RUN_SCRIPT));
+    const unset = Number(undefined);
+    const errors = [
+      await storage.increment('ada', unset, 5, 0, 'login').catch(String),
+      await storage.increment('ada', 60_000, unset, 0, 'login').catch(String),
+      await storage.increment('ada', 60_000, 5, unset, 'login').catch(String),
+    ];
+    expect(await master.command('TTL', 'throttle:login:ada')).toBe(-2);
+    for (const error of errors) expect(error).toContain('needs numbers');
+  });
+
   test('instances share the rate limit, which does not apply to the metrics', async () => {
     await startServers(servers);
     const [first, second] = [await startService(library), await startService(library)];

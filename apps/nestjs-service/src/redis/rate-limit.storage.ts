@@ -22,5 +22,8 @@ export class RateLimitStorage implements ThrottlerStorage {
 
 /** Redis rejects `Infinity`, as it does a fraction. */
 function finite(integer: number): string {
+  // Otherwise the script would fail after it has counted, and that count would never expire.
+  if (Number.isNaN(integer))
+    throw new RangeError('A rate limit needs numbers for ttl, limit and blockDuration');
   return String(Math.min(integer, Number.MAX_SAFE_INTEGER));
 }
