@@ -17,7 +17,7 @@ interface Recipes {
   readonly sendLetter: (to: string, id?: Id) => Promise<Job>;
   readonly closeQueue: () => Promise<void>;
   readonly add: (key: string, amount: number, operationId?: Id | null) => Promise<number>;
-  readonly logIn: (userId: Id) => Promise<string>;
+  readonly logIn: (userId?: Id | null) => Promise<string>;
   readonly userOf: (id: string) => Promise<string | null>;
   readonly logOut: (id: string) => Promise<unknown>;
   readonly saveCode: (userId: Id, code: Id) => Promise<void>;
@@ -80,11 +80,11 @@ describe.each(libraries)('with %s', (library: Library) => {
 
     test('runs one job for each ID, whatever its form, and for each call without one', async () => {
       const { sendLetter, queue } = await loadQueue();
-      const ids = ['order-1', 'order-1:receipt', 'order-1%3Areceipt', 0, 42, '43', 'wait', undefined];
+      const ids = ['order-1', 'order-1:receipt', 'order-1%3Areceipt', 0, 42, '43', 'wait', undefined, ''];
       await times(2, () => Promise.all(ids.map((id) => sendLetter('Ada', id))));
-      await eventually(async () => expect(await queue.getCompletedCount()).toBe(ids.length + 1));
+      await eventually(async () => expect(await queue.getCompletedCount()).toBe(ids.length + 2));
       await sendLetter('Ada', '42');
-      expect(await queue.getJobCountByTypes('waiting', 'active', 'completed')).toBe(ids.length + 1);
+      expect(await queue.getJobCountByTypes('waiting', 'active', 'completed')).toBe(ids.length + 2);
     });
 
     test.each([
@@ -141,8 +141,8 @@ describe.each(libraries)('with %s', (library: Library) => {
       ] as const;
       for (const [key, id] of calls) await add(key, 1, id);
       expect(await master.command('MGET', 'a', 'a:op:b', 'a:b')).toEqual(['3', '1', '1']);
-      for (const id of [undefined, undefined, null, null, 0, 0]) await add('visits', 1, id);
-      expect(await master.command('GET', 'visits')).toBe('5');
+      for (const id of [undefined, undefined, null, null, '', '', 0, 0]) await add('visits', 1, id);
+      expect(await master.command('GET', 'visits')).toBe('7');
     });
 
     test('repeats a large total exactly, and keeps the record for a day', async () => {
@@ -175,6 +175,11 @@ describe.each(libraries)('with %s', (library: Library) => {
       await expire('*');
       expect([await useCode('ada', '123456'), await userOf(id), await logOut(id)]).toEqual([false, null, 0]);
       expect(await keys('*')).toEqual([]);
+    });
+
+    test('a login without a user gives a session without one', async () => {
+      const { logIn, userOf } = await load('sessions');
+      for (const userId of [undefined, null]) expect(await userOf(await logIn(userId))).toBe('');
     });
 
     test('the advised update keeps the expiry of a session, and does not undo a logout', async () => {
@@ -248,7 +253,7 @@ describe.each(libraries)('with %s', (library: Library) => {
 
   describe('the limiter', () => {
     // On a busy machine, a request that takes 250 ms would pass.
-    const loadLimiter = (): Promise<Recipes> => load('limiter', (code) => code.replace(': 250', ': 20_000'));
+    const loadLimiter = (): Promise<Recipes> => load('limiter', (code) => code.replace('250', '20_000'));
 
     test.each([
       { limit: 5, windowMs: 60_000, expected: 5 },
