@@ -150,6 +150,14 @@ it('the next invalidation removes the TTL that another store has given a counter
   expect([await store.getRaw(counter), await expiresInRedis(counter)]).toEqual([{ value: 6 }, false]);
 });
 
+it("a version rises beyond the range of the server's integers", async () => {
+  using _ = fixStep(2 ** 20);
+  await master.node.command('SET', `cache::${counter}`, `{"value":${2n ** 63n}}`);
+  const store = autoDisconnect(createStore(master.options()));
+  await new CacheTags({ store }).invalidateTag('product');
+  expect(await versionIn(store)).toBe(2 ** 63 + 2 ** 20);
+});
+
 it('a resent write does not lower a counter that another process has raised meanwhile', async () => {
   using _ = fixStep(5);
   const client = autoDisconnect(new Redis(master.url));

@@ -8,14 +8,17 @@ import { random } from '../random.ts';
 import type { Command } from './request.ts';
 import { isForbidden } from './server-errors.ts';
 
-/** A larger step would make a recurrence less likely, but the script's 64-bit integers must last for 10^12 writes. */
+/** A larger step would make a recurrence less likely, but a version is a double, which stays exact for 10^9 writes. */
 const stepLimit = 2 ** 24;
 
-/** Takes a counter whose version is the step. If it is resent, the counter skips a version, which is harmless. */
+/**
+ * Takes a counter whose version is the step. If it is resent, the counter skips a version, which is harmless. The format
+ * `%d` would overflow, on a 32-bit server after a few hundred writes.
+ */
 const raiseScript = `
 local stored = tonumber(string.match(redis.call('GET', KEYS[1]) or '', '%d+') or '0')
 local raised = string.gsub(ARGV[1], '%d+', function(step)
-  return string.format('%d', stored + step)
+  return string.format('%.0f', stored + step)
 end, 1)
 return redis.pcall('SET', KEYS[1], raised)`;
 
