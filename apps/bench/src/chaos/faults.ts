@@ -26,9 +26,7 @@ export const faults: readonly Fault[] = [
   fault('restart-master', 'master', 2, (servers) =>
     servers.onMaster((node) => servers.cluster.restart(node)),
   ),
-  fault('isolate-master', 'master', 2, (servers) =>
-    servers.onMaster((node) => servers.cluster.isolate(node)),
-  ),
+  fault('isolate-master', 'master', 2, (servers) => servers.onMaster((node) => servers.isolate(node))),
   fault('kill-replica', 'participant', 1, (servers, random) =>
     servers.onReplica(random, (node) => servers.cluster.kill(node)),
   ),

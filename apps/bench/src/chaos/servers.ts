@@ -16,6 +16,8 @@ export class UnsettledError extends Error {}
 export class Servers implements AsyncDisposable {
   readonly cluster: Cluster;
   readonly #replaced = new Set<ClusterSentinel>();
+  readonly #blackholed = new Set<ClusterNode>();
+  readonly #isolated = new Set<ClusterNode>();
   #replacedAtLastReset = 0;
 
   private constructor(cluster: Cluster) {
@@ -56,7 +58,13 @@ export class Servers implements AsyncDisposable {
     if (sentinel && running.length > 2) await action(sentinel);
   }
 
+  async isolate(node: ClusterNode): Promise<void> {
+    this.#isolated.add(node);
+    await this.cluster.isolate(node);
+  }
+
   blackholeClients(node: ClusterNode): void {
+    this.#blackholed.add(node);
     this.cluster.proxy(node).blackholeExisting((source) => source === clientSource);
   }
 
@@ -77,6 +85,7 @@ export class Servers implements AsyncDisposable {
   async restore(): Promise<ClusterNode> {
     const { cluster } = this;
     await cluster.heal();
+    this.#closeStuckConnections();
     for (const node of cluster.nodes) {
       Object.assign(cluster.proxy(node), { delayMs: 0, throttle: undefined });
       if (node.state === 'frozen') await cluster.thaw(node);
@@ -121,6 +130,13 @@ export class Servers implements AsyncDisposable {
 
   get #runningSentinels(): readonly ClusterSentinel[] {
     return this.cluster.sentinelHandles.filter(({ state }) => state === 'running');
+  }
+
+  /** A client notices dropped connections only if a new one succeeds. See "Stuck connections" in the manual's limits. */
+  #closeStuckConnections(): void {
+    for (const node of this.#blackholed.intersection(this.#isolated)) this.cluster.proxy(node).cut();
+    this.#blackholed.clear();
+    this.#isolated.clear();
   }
 
   /** With shorter periods the sentinels demote an old master after about three seconds instead of ten. */
