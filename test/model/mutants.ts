@@ -471,6 +471,13 @@ export const mutants: readonly Mutant[] = [
     subject: stayingOn('A'),
   },
   {
+    what: 'a client without SENTINEL MASTER keeps the old master after a stall through the announcement',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: { ...longStall, setup: deniedSentinelMaster.setup, start: undefined },
+    subject: stayingOn('A'),
+  },
+  {
     what: 'a client that stalls into a second failover without SENTINEL MASTER ignores its announcement',
     breaks: 'no write is lost',
     kind: 'planned',
