@@ -478,6 +478,13 @@ export const mutants: readonly Mutant[] = [
     subject: stayingOn('A'),
   },
   {
+    what: 'a stream without WAIT keeps the old master after a stall through the announcement',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: { ...longStall, setup: { ...longStall.setup, deniesWait: true }, start: undefined },
+    subject: stayingOn('A'),
+  },
+  {
     what: 'a client that stalls into a second failover without SENTINEL MASTER ignores its announcement',
     breaks: 'no write is lost',
     kind: 'planned',
