@@ -95,7 +95,7 @@ function isUsed({ stage }: Facts): boolean {
 export type Finding = 'stuck' | 'suspect' | 'router';
 
 export interface ProbeFacts {
-  readonly result: Extract<ProbeResult, 'responded' | 'moved'>;
+  readonly result: Exclude<ProbeResult, 'silent'>;
   /** Whether an earlier probe for this handshake had no response. */
   readonly wasSilent: boolean;
   readonly kind: ServerKind;

@@ -94,9 +94,11 @@ export class Handshake {
   async #probe(endpoint: Endpoint, signal: AbortSignal, replace: () => void): Promise<void> {
     const result = await probe(endpoint, signal, this.#peer);
     this.#wasSilent ||= result === 'silent';
-    if (result === 'silent' || result === 'inconclusive') return logProbe(endpoint, result);
+    if (result === 'silent') return logProbe(endpoint, result);
     const mayBeBalanced = endpoint.mayBeBalanced?.() === true;
     const finding = findingOf({ result, wasSilent: this.#wasSilent, kind: endpoint.kind, mayBeBalanced });
+    // The wait has ended during the grace period, so this handshake may only be a little slower.
+    if (finding === 'stuck' && signal.aborted) return logProbe(endpoint, 'inconclusive');
     logProbe(endpoint, finding);
     this.response = { at: now(), finding };
     if (finding === 'stuck') replace();

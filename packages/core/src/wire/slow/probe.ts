@@ -9,16 +9,15 @@ const minGraceMs = 100;
 
 /**
  * - `silent`: the address has not responded, or a local error has prevented the connection.
- * - `responded`: it has, and the earlier handshake is still pending after the grace period.
- * - `moved`: the same, and the response has come from another IP address or port than `earlierPeer`.
- * - `inconclusive`: it has, but the wait has ended during the grace period.
+ * - `responded`: it has.
+ * - `moved`: the response has come from another IP address or port than `earlierPeer`.
  */
-export type ProbeResult = 'silent' | 'responded' | 'moved' | 'inconclusive';
+export type ProbeResult = 'silent' | 'responded' | 'moved';
 
 /**
  * Opens a TCP connection that costs the server no handshake. Abort `signal` when the wait for an earlier handshake ends. A
  * server handles connections in order. So if the address responds first, the earlier connection is stuck or leads to another
- * server, unless a router has responded.
+ * server, unless a router has responded. The result follows a response after a grace period, or at the abort.
  */
 export async function probe(
   endpoint: Endpoint,
@@ -29,7 +28,6 @@ export async function probe(
   const peers = await sendAlert(endpoint, signal);
   if (!peers) return 'silent';
   await sleep(Math.max(minGraceMs, now() - startedAt), signal);
-  if (signal.aborted) return 'inconclusive';
   return earlierPeer && peers.length > 0 && !peers.includes(earlierPeer) ? 'moved' : 'responded';
 }
 

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { LookupFunction } from 'node:net';
-import { setTimeout } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { eventually, until, type Address } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { createResolver, type Deployment } from '../../../src/index.ts';
@@ -143,14 +143,15 @@ describe('a stuck handshake', () => {
   });
 
   /** Lets a handshake time out, and gives the next attempt up after a router has answered its probe. */
-  async function probeRouter(open: Open, relay: StallingRelay, changes = {}): Promise<void> {
+  async function probeRouter(open: Open, relay: StallingRelay, changes = {}, waitMs = 400): Promise<void> {
     const caller = new AbortController();
     relay.onProbe = 'close';
     await handshakeTimesOut(open, changes, caller.signal);
     const attempt = open(changes, caller.signal);
     await until(() => relay.probes > 0);
-    // Leaves time for a second handshake. No event marks its absence.
-    await setTimeout(400);
+    // No event marks the arrival of the response, or the absence of a second handshake.
+    for (let count = 0; count < 10; count++) await setImmediate();
+    await setTimeout(waitMs);
     caller.abort(new DOMException('The timeout expired.', 'TimeoutError'));
     await expect(attempt).rejects.toThrow('cancelled');
   }
@@ -160,6 +161,13 @@ describe('a stuck handshake', () => {
     await probeRouter(open, relay);
     for (let count = 0; count < 10; count++) await handshakeTimesOut(open);
     expect(relay.handshakes).toBe(1);
+  });
+
+  it("is not probed again if its attempt ends just after a router's response", async () => {
+    const { open, relay } = await start({ isStalled: true });
+    await probeRouter(open, relay, {}, 0);
+    for (let count = 0; count < 3; count++) await handshakeTimesOut(open);
+    expect(relay.probes).toBe(1);
   });
 
   it('is replaced more and more rarely if that happens behind a load balancer', async () => {
