@@ -147,6 +147,13 @@ export const deniedSentinelMaster: Finding = history({
   setup: { ...setup, deniesSentinelMaster: true, geography: near },
 });
 
+/** The process starts just after the promotion, and stalls at the reply to its first write. */
+export const stallAfterHiddenStart: Finding = history({
+  setup: deniedSentinelMaster.setup,
+  failovers: [failover({ stalls: [stall('+try-failover', 'reply', { delayMs: 8, ms: 2300 })] })],
+  start: { after: '+promoted-slave', delayMs: 22 },
+});
+
 export const stallIntoHiddenFailover: Finding = history({
   setup: deniedSentinelMaster.setup,
   failovers: [

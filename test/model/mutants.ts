@@ -15,6 +15,7 @@ import {
   returnToFormerMaster,
   returnWithinStall,
   sentinelSetUpAgain,
+  stallAfterHiddenStart,
   stallAtSecondSelection,
   stallIntoHiddenFailover,
   unreachableEarlierLeader,
@@ -468,6 +469,13 @@ export const mutants: readonly Mutant[] = [
     breaks: 'no write is lost',
     kind: 'planned',
     fixed: { ...deniedSentinelMaster, start: { after: '+try-failover', delayMs: 0 } },
+    subject: stayingOn('A'),
+  },
+  {
+    what: 'a client that starts without SENTINEL MASTER and then stalls keeps the old master',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: stallAfterHiddenStart,
     subject: stayingOn('A'),
   },
   {
