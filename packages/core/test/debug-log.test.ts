@@ -68,7 +68,7 @@ test('it shows what happens to a slow TLS connection', async () => {
       'continue the handshake with node N',
       'probe node N: It has not responded in time.',
       'probe node N: It has responded sooner than the earlier connection.',
-      'give up the handshake with node N: A new connection has responded sooner.',
+      'give up the handshake with node N: A new connection may reach a quicker server.',
     ]),
   );
   expect(stderr).not.toContain('secret');
