@@ -154,6 +154,24 @@ export const stallAfterHiddenStart: Finding = history({
   start: { after: '+promoted-slave', delayMs: 22 },
 });
 
+/** One stall covers the promotion, and the next one the announcement. */
+export const twoStallsInHiddenFailover: Finding = history({
+  setup: deniedSentinelMaster.setup,
+  failovers: [
+    failover({
+      stalls: [
+        stall('+try-failover', 'callback', { ms: 500 }),
+        stall('+try-failover', 'callback', { delayMs: 62, skip: 37, promotions: 0, ms: 3000 }),
+      ],
+    }),
+  ],
+});
+
+export const durableStartInFailover: Finding = history({
+  writers: [{ ...stream, client: 'durable' }],
+  start: { after: '+failover-state-wait-promotion', delayMs: 10 },
+});
+
 export const stallIntoHiddenFailover: Finding = history({
   setup: deniedSentinelMaster.setup,
   failovers: [

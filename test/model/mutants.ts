@@ -7,6 +7,7 @@ import { realSubject, type Subject } from './client/load-core.ts';
 import type { Invariant } from './checkers/invariants.ts';
 import {
   deniedSentinelMaster,
+  durableStartInFailover,
   lateAnnouncement,
   longStall,
   otherReplicaReturns,
@@ -18,6 +19,7 @@ import {
   stallAfterHiddenStart,
   stallAtSecondSelection,
   stallIntoHiddenFailover,
+  twoStallsInHiddenFailover,
   unreachableEarlierLeader,
   unsynchronizedFormerMaster,
 } from './findings.ts';
@@ -484,6 +486,20 @@ export const mutants: readonly Mutant[] = [
     kind: 'planned',
     fixed: { ...longStall, setup: deniedSentinelMaster.setup, start: undefined },
     subject: stayingOn('A'),
+  },
+  {
+    what: 'two stalls without SENTINEL MASTER keep a client on the old master',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: { ...twoStallsInHiddenFailover, start: undefined },
+    subject: stayingOn('A'),
+  },
+  {
+    what: 'a new durable client ignores the failover that SENTINEL MASTER reports',
+    breaks: 'no write is lost',
+    kind: 'planned',
+    fixed: durableStartInFailover,
+    subject: rewritingReports(() => ({ leading: false, failover: undefined })),
   },
   {
     what: 'a stream without WAIT keeps the old master after a stall through the announcement',
