@@ -30,7 +30,7 @@ const promises: Readonly<Record<string, Promises>> = {
     inFlight: 'in doubt',
     inOutage: 'runs once',
   },
-  'A library, such as socket.io or redlock': {
+  'A library, such as socket.io': {
     unreplicated: 'lost',
     inFlight: 'runs once',
     inOutage: 'runs once',
