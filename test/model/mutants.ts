@@ -377,6 +377,7 @@ export const mutants: readonly Mutant[] = [
     what: 'a replaced master is used again once the sentinels are lost',
     breaks: 'no write is lost',
     kind: 'partition',
+    seed: 11,
     subject: withStep((before, observation, now) => {
       const holdCauses = before.holdCauses.filter(({ kind }) => kind !== 'replaced');
       return step({ ...before, holdCauses }, observation, now);
@@ -578,6 +579,7 @@ export const mutants: readonly Mutant[] = [
     breaks: 'no write is lost',
     kind: 'interrupted',
     fixed: { cause: 'planned', target: 'leader', fault: 'isolate', faultAtMs: 200 },
+    seed: 5,
     subject: rewritingReports(({ replicas }) => ({ replicas: replicas.filter((one) => !one.isExcluded) })),
   },
   {
@@ -585,6 +587,7 @@ export const mutants: readonly Mutant[] = [
     breaks: 'no write is lost',
     kind: 'interrupted',
     fixed: { ...hungCandidate, options: { hold: { timeoutMs: 3300 } } },
+    seed: 18,
     subject: notCountingCandidate,
   },
   {
