@@ -1,7 +1,8 @@
-import { eventually, startCluster, until } from '@switchmaster/testing';
+import { eventually, startCluster, startProxy, until, type ClusterNode } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { confirmWrite, createResolver, type LossEvent, type SwitchEvent } from '../../src/index.ts';
 import { keepsCheckedWrites } from '../../src/topology/loss/lossless.ts';
+import { at } from '../support/index.ts';
 
 it.each([
   ['has', true],
@@ -96,16 +97,35 @@ it('a snapshot and hello messages on the old master are no loss', async () => {
   expect(losses).toEqual([losses[0], expect.toSatisfy((bytes: number) => bytes > Number(losses[0]))]);
 });
 
+async function countRoleQueries(node: ClusterNode): Promise<number> {
+  const stats = (await node.command('INFO', 'commandstats')) as string;
+  return Number(/^cmdstat_role:calls=(\d+)/m.exec(stats)?.[1]);
+}
+
 it('a handover with FAILOVER is lossless, although no sentinel led it', async () => {
   await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
   const old = await cluster.settled();
-  await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+  // Both nodes are polled at once, and a move does not wait for the proof. So the new master has to reply last.
+  await using gate = await startProxy({ to: at(await cluster.replicas(), 0), mode: 'blackhole' });
+  await using resolver = createResolver({
+    name: cluster.name,
+    sentinels: cluster.sentinels,
+    mapAddress: (address) => (address.port === gate.to.port ? { host: gate.host, port: gate.port } : address),
+  });
   await resolver.master();
-  const seen: { move?: SwitchEvent; loss?: LossEvent } = {};
+  const seen: { isHeld?: true; move?: SwitchEvent; loss?: LossEvent } = {};
+  resolver.on('hold', () => (seen.isHeld = true));
   resolver.on('switch', (event) => event.from && (seen.move = event));
   resolver.on('loss', (event) => (seen.loss = event));
   await old.command('SET', 'key', 'value');
   await old.command('FAILOVER');
+
+  await until(() => seen.isHeld, { timeoutMs: 30_000 });
+  // A poll starts only when the one before it has been read.
+  const polls = await countRoleQueries(old);
+  await until(async () => (await countRoleQueries(old)) >= polls + 2);
+  await gate.setMode('pass');
+
   await eventually(() => expect(seen.loss).toMatchObject({ bytes: 0, final: true }), { timeoutMs: 30_000 });
   expect(seen.move).toMatchObject({ reason: 'demotion', lossless: true });
 });
