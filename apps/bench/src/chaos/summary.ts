@@ -60,16 +60,18 @@ export function summarize(seed: number, outcomes: readonly EpisodeResult[]): Sum
       sum.longestGapMs = Math.max(sum.longestGapMs, stats.longestGapMs);
     }
   }
+  const skipped = outcomes.filter((outcome) => outcome.skipped !== undefined).length;
+  const violations = outcomes.flatMap((outcome) =>
+    outcome.violations.map((message) => `episode ${outcome.number}: ${message}`),
+  );
   return {
     seed,
     episodes: outcomes.length,
     faults,
     refused: outcomes.reduce((sum, { refused }) => sum + refused.length, 0),
-    skipped: outcomes.filter(({ skipped }) => skipped !== undefined).length,
+    skipped,
     clients,
-    violations: outcomes.flatMap(({ number, violations }) =>
-      violations.map((message) => `episode ${number}: ${message}`),
-    ),
+    violations: skipped === outcomes.length ? [...violations, 'no episode was verified'] : violations,
   };
 }
 
