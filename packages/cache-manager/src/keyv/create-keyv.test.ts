@@ -97,6 +97,14 @@ it.each(['null', '42', '"text"', '[1]', 'no JSON'])('the foreign value %s misses
   expect(await cache.wrap('theirs', () => 2)).toBe(2);
 });
 
+it('a value that cannot be parsed misses alone without an error listener too', async () => {
+  const [keyv, client] = open();
+  keyv.removeAllListeners('error');
+  await keyv.set('ours', 1);
+  client.data.set('cache::theirs', 'no JSON');
+  expect(await keyv.getMany(['ours', 'theirs'])).toEqual([1, undefined]);
+});
+
 it('with throwOnErrors, a value that cannot be parsed rejects', async () => {
   const [keyv, client] = open({ throwOnErrors: true });
   client.data.set('cache::a', 'no JSON');

@@ -60,7 +60,7 @@ function keyv5(): KeyvVersion {
       });
     }
 
-    /** As in Keyv 6, a value that is no entry misses alone. Keyv 5 would fail a whole batch. */
+    /** A value that is no entry misses alone. Keyv would fail a whole batch. */
     async deserializeData(text: string): Promise<unknown> {
       try {
         return (await as5(library.Keyv.prototype).deserializeData.call(this, text)) ?? undefined;
@@ -140,10 +140,15 @@ function keyv6(): KeyvVersion {
       return (Array.isArray(key) ? this.getManyRaw(key) : this.getRaw(key)) as never;
     }
 
+    /** A value that is no entry misses alone. Keyv would fail a whole batch for `null`, or if nobody listens for errors. */
     override async decode<Value>(text: unknown): Promise<KeyvValue<Value> | undefined> {
-      // Another program may have stored the text `null`, for which Keyv would fail a whole batch.
-      const entry = (await super.decode<Value>(text)) ?? undefined;
-      return Date.now() > (entry?.expires ?? Infinity) ? undefined : entry;
+      try {
+        const entry = (await super.decode<Value>(text)) ?? undefined;
+        return Date.now() > (entry?.expires ?? Infinity) ? undefined : entry;
+      } catch (error) {
+        if (this.throwOnEmitError) throw error;
+        return undefined;
+      }
     }
 
     override async encode<Value>(entry: KeyvValue<Value>): Promise<unknown> {
