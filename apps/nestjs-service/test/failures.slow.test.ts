@@ -21,6 +21,14 @@ const outages = {
   'the master is down': faults.crash,
   'the master hangs': faults.hang,
   'no replica confirms writes': stopReplicas,
+  'the master is busy with a script': async (cluster: Cluster) => {
+    const master = await cluster.master();
+    await master.command('CONFIG', 'SET', 'lua-time-limit', 10);
+    // The script fails when it is killed.
+    master.command('EVAL', 'while true do end', 0).catch(() => {});
+    onTestFinished(async () => void (await master.command('SCRIPT', 'KILL')));
+    await eventually(() => expect(master.command('PING')).rejects.toThrow('BUSY'));
+  },
   'the master refuses writes without a replica': async (cluster: Cluster) => {
     await (await cluster.master()).command('CONFIG', 'SET', 'min-replicas-to-write', 1);
     await stopReplicas(cluster);
@@ -71,7 +79,7 @@ describe.each(libraries)('with %s', (library) => {
     150_000,
   );
 
-  test('the limiter lets requests pass while Redis cannot count, fires no alert, and keeps its count', async () => {
+  test('the limiter starts a count of its own while Redis cannot count, fires no alert, and keeps its count', async () => {
     const cluster = await startServers({ ...withoutFailover, replicas: 2 });
     const service = await startService(library);
     const status = async () => (await service.get('/prices/tea')).status;
@@ -98,6 +106,16 @@ describe.each(libraries)('with %s', (library) => {
     await cluster.sentinelCommand(0, 'SENTINEL', 'SET', cluster.name, 'down-after-milliseconds', 2000);
     await cluster.masterAfter(master);
     await eventually(async () => expect(await status()).toBe(429), { intervalMs: 250 });
+  });
+
+  test('while Redis does not reply in time, the limit still applies to each instance', async () => {
+    const cluster = await startServers(withoutFailover);
+    const service = await startService(library);
+    const master = await cluster.master();
+    await cluster.freeze(master);
+    const responses = await Promise.all(Array.from({ length: 120 }, () => service.get('/prices/tea')));
+    await cluster.thaw(master);
+    expect(responses.filter(({ status }) => status === 429)).toHaveLength(20);
   });
 
   test('in an outage, an order times out, nothing is printed, and a retry adds one job', async () => {

@@ -2,7 +2,7 @@ import { BullModule } from '@nestjs/bullmq';
 import { CacheModule } from '@nestjs/cache-manager';
 import { Global, Logger, Module } from '@nestjs/common';
 import { ConfigService } from '@nestjs/config';
-import { ThrottlerModule } from '@nestjs/throttler';
+import { ThrottlerModule, ThrottlerStorageService } from '@nestjs/throttler';
 import { register } from '@prometheus-io/client';
 import { createStore } from '@switchmaster/cache-manager';
 import { optionsFromEnv, type Resolver } from '@switchmaster/core';
@@ -77,8 +77,8 @@ function scriptRunner(client: Redis): RunScript {
       inject: [getRedisToken('limiter')],
       useFactory: (client: Redis) => ({
         throttlers: [{ ttl: 60_000, limit: 100 }],
-        // Requests pass while Redis cannot reply.
-        storage: new RateLimitStorage((...args) => scriptRunner(client)(...args).catch(() => [0, 0])),
+        // In an outage, or when this process is overloaded, a call times out. The process then counts by itself.
+        storage: new RateLimitStorage(scriptRunner(client), new ThrottlerStorageService()),
       }),
     }),
   ],

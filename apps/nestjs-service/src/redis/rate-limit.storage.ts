@@ -8,15 +8,23 @@ const countHit = `
   if hits == ARGV[2] + 1 and tonumber(ARGV[3]) > 0 then redis.call('PEXPIRE', KEYS[1], ARGV[3]) end
   return { hits, math.ceil(redis.call('PTTL', KEYS[1]) / 1000) }`;
 
-/** Counts requests across all instances of the service. */
+/** Counts requests across all instances of the service. If Redis fails, `fallback` counts, or else the call rejects. */
 export class RateLimitStorage implements ThrottlerStorage {
-  constructor(private readonly runScript: RunScript) {}
+  constructor(
+    private readonly runScript: RunScript,
+    private readonly fallback?: ThrottlerStorage,
+  ) {}
 
   async increment(key: string, ttl: number, limit: number, blockDuration: number, throttlerName: string) {
     const args = [Math.ceil(ttl), Math.floor(limit), Math.ceil(blockDuration)].map(finite);
-    const reply = await this.runScript(countHit, `throttle:${throttlerName}:${key}`, args);
-    const [totalHits, seconds] = reply as [number, number];
-    return { totalHits, isBlocked: totalHits > limit, timeToExpire: seconds, timeToBlockExpire: seconds };
+    try {
+      const reply = await this.runScript(countHit, `throttle:${throttlerName}:${key}`, args);
+      const [totalHits, seconds] = reply as [number, number];
+      return { totalHits, isBlocked: totalHits > limit, timeToExpire: seconds, timeToBlockExpire: seconds };
+    } catch (error) {
+      if (!this.fallback) throw error;
+      return await this.fallback.increment(key, ttl, limit, blockDuration, throttlerName);
+    }
   }
 }
 

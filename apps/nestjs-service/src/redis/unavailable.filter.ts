@@ -7,6 +7,7 @@ const outageMessages = [
   /^Command timed out($| after \d+ms waiting)/,
   /^(Connection is closed\.|The client is closed|Disconnects client)$/, // in a shutdown
   /\bNOREPLICAS Not enough/,
+  /^BUSY /,
 ];
 
 /** Replies with 503 if Redis is unavailable or a write is in doubt. SwitchmasterModule logs the cause. */
