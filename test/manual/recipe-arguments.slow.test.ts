@@ -12,6 +12,8 @@ type Id = string | number;
 
 interface Recipes {
   readonly resolver: Resolver;
+  readonly redis: unknown;
+  readonly send: (client: unknown, ...args: unknown[]) => Promise<unknown>;
   readonly cache: Cache;
   readonly queue: Queue;
   readonly sendLetter: (to: string, id?: Id) => Promise<Job>;
@@ -196,6 +198,12 @@ describe.each(libraries)('with %s', (library: Library) => {
     });
   });
 
+  test('send() passes a buffer on unchanged', async () => {
+    const { send, redis } = await load('lock');
+    await send(redis, 'SET', 'bytes', Buffer.of(0xff, 0xfe, 0));
+    expect(await master.command('STRLEN', 'bytes')).toBe(3);
+  });
+
   describe('the lock', () => {
     test('can have the name of its data, and is free again after work that throws', async () => {
       const { withLock } = await load('lock');
@@ -252,7 +260,7 @@ describe.each(libraries)('with %s', (library: Library) => {
   });
 
   describe('the limiter', () => {
-    // On a busy machine, a request that takes 250 ms would pass.
+    // On a busy machine, a request that takes 250 ms would be counted apart.
     const loadLimiter = (): Promise<Recipes> => load('limiter', (code) => code.replace('250', '20_000'));
 
     test.each([
@@ -279,6 +287,15 @@ describe.each(libraries)('with %s', (library: Library) => {
       expect(await passed(20, () => isAllowed('ada', 10, untilMidnightMs--))).toBe(10);
     });
 
+    test('counts in the process while Redis does not reply in time, and forgets that count', async () => {
+      const { isAllowed } = await load('limiter');
+      await master.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+      onTestFinished(async () => void (await master.command('CLIENT', 'UNPAUSE')));
+      expect(await passed(20, () => isAllowed('ada', 5, 60_000))).toBe(5);
+      expect(await isAllowed('grace', 1, 100)).toBe(true);
+      await until(() => isAllowed('grace', 1, 100));
+    });
+
     test('refuses a window that would limit nothing, or never end', async () => {
       const { isAllowed } = await loadLimiter();
       for (const windowMs of [0, -1, NaN, Infinity, undefined])
@@ -291,7 +308,7 @@ describe.each(libraries)('with %s', (library: Library) => {
       onTestFinished(() => own.stop());
       const [, client = 'quick'] = /login attempts, use `(\w+)` instead of `quick`/.exec(page) ?? [];
       const { isAllowed, resolver } = (await loadRecipe(own, library, 'limiter', (code) =>
-        code.replace('send(quick', `send(${client}`).replace('.catch(() => 0)', ''),
+        code.replace('send(quick', `send(${client}`).replace('.catch(() => countLocally(name, ttl))', ''),
       )) as Recipes;
       const attempts = (count: number): Promise<number> => passed(count, () => isAllowed('ada', 5, 600_000));
       expect(await attempts(2)).toBe(2);

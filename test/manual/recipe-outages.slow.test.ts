@@ -141,15 +141,23 @@ describe.each(libraries)('with %s', { timeout: 240_000 }, (library) => {
     });
   });
 
-  test('without an outage, the shutdown waits for a job for longer than the timeout', async () => {
-    const timeoutMs = 8000;
-    const { service, cluster } = await startService(library, timeoutMs);
-    const master = await cluster.master();
-    await service.complete("sendLetter('Ada', 'order-1')");
-    await service.untilPrinted('working');
-    service.process.kill('SIGTERM');
-    await service.run(`void setTimeout(finishJob, ${timeoutMs + 3000})`);
-    expect(await service.exitCode()).toBe(0);
-    expect(await master.command('ZCARD', 'bull:letters:completed')).toBe(1);
-  });
+  const timeoutMs = 8000;
+  const stall = `Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${timeoutMs + 500})`;
+
+  test.each([
+    ['runs', `setTimeout(finishJob, ${timeoutMs + 3000})`],
+    ['stalls the process', `(${stall}, setTimeout(finishJob, 2000))`],
+  ])(
+    'without an outage, the shutdown waits for a job that %s for longer than the timeout',
+    async (_, job) => {
+      const { service, cluster } = await startService(library, timeoutMs);
+      const master = await cluster.master();
+      await service.complete("sendLetter('Ada', 'order-1')");
+      await service.untilPrinted('working');
+      await service.run(`void process.once('SIGTERM', () => ${job})`);
+      service.process.kill('SIGTERM');
+      expect(await service.exitCode()).toBe(0);
+      expect(await master.command('ZCARD', 'bull:letters:completed')).toBe(1);
+    },
+  );
 });
