@@ -4,7 +4,7 @@ import { ProviderCredentials } from '../auth/provider-credentials.ts';
 import { now } from '../clock.ts';
 import { busyMaster } from '../nodes/busy.ts';
 import { ClientSockets, type SocketFilter, type StaleSocketReason } from '../nodes/client-sockets.ts';
-import { connect } from '../nodes/connect.ts';
+import { connect, type DialRequest } from '../nodes/connect.ts';
 import type { DialContext } from '../nodes/dial-context.ts';
 import type { NodeEndpoint } from '../nodes/node.ts';
 import { masterToSkip } from '../nodes/select-read-node.ts';
@@ -20,9 +20,10 @@ import { linkSignals } from '../waiters.ts';
 import { SlowConnections } from '../wire/slow/slow-connections.ts';
 import type { MasterMonitor } from './master-monitor.ts';
 import type { MasterWaiters } from './master-waiters.ts';
+import type { ConnectOptions } from './types.ts';
 import { isWritable } from './writable-master.ts';
 
-type Request = Parameters<typeof connect>[1];
+type Request = DialRequest & Pick<ConnectOptions, 'client'>;
 
 /** Opens the sockets of one resolver's clients, and closes those that become stale. */
 export class ClientConnector {
@@ -43,7 +44,7 @@ export class ClientConnector {
     const { credentials } = this.#options.node;
     if (request.attempt && credentials instanceof ProviderCredentials)
       await this.#prefetch(credentials, signal);
-    return connect(this.#dialContext(readOnly, request.role === 'replica'), request, signal);
+    return connect(this.#dialContext(readOnly, request.role === 'replica', request.client), request, signal);
   }
 
   /** Opens one connection to the next master for each socket to the current one. */
@@ -68,7 +69,7 @@ export class ClientConnector {
   }
 
   /** Created for each `connect()` call. Keeping these closures would cost memory in every client's resolver. */
-  #dialContext(readOnly: boolean, isReader: boolean): DialContext {
+  #dialContext(readOnly: boolean, isReader: boolean, client?: object): DialContext {
     const [monitor, waiters, { name }] = [this.#monitor, this.#waiters, this.#options];
     const forReads = (): NodeAddress | undefined => (readOnly ? readOnlyMaster(monitor.topology) : undefined);
     const usableMaster = (): NodeAddress | undefined => waiters.writableMaster() ?? forReads();
@@ -92,7 +93,7 @@ export class ClientConnector {
       wait: (check, signal) => waiters.wait(check, signal),
       readCandidates: () => readCandidates(monitor.topology),
       fitnessOf: ({ address, role }) => fitnessOf(monitor.topology, address, role),
-      endpoint: (address) => this.#endpoint(address),
+      endpoint: (address) => this.#endpoint(address, client),
       discardAttempts: (address) => this.discardAttempts(address),
       takeSpare: async (address, signal) => await this.#spares?.take(address, signal),
       trackSocket: (socket, { peer, runId }) => {
@@ -110,11 +111,11 @@ export class ClientConnector {
     };
   }
 
-  #endpoint(address: NodeAddress): NodeEndpoint {
+  #endpoint(address: NodeAddress, client: object | undefined): NodeEndpoint {
     const endpoint = this.#monitor.nodes.endpoint(address, this.#options);
     if (!endpoint.tls) return endpoint;
     this.#slowConnections ??= new SlowConnections(this.#waiters.closing);
-    return { ...endpoint, slowConnections: this.#slowConnections };
+    return { ...endpoint, slowConnections: this.#slowConnections, client };
   }
 
   /** A client's connect timeout does not include the time that its credentials provider takes. */

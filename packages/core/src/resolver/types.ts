@@ -40,6 +40,11 @@ export interface ConnectOptions extends MasterOptions {
   readonly readOnly?: boolean | undefined;
   /** Receives the error of each attempt that is retried. */
   readonly onRetry?: ((error: SwitchmasterError) => void) | undefined;
+  /**
+   * @internal The same object for each call of one client, which can then continue on the slow connection that its last call
+   * has left. Default: each call is another client.
+   */
+  readonly client?: object | undefined;
 }
 
 /** Tracks the current master for one name, and notifies its followers when to hold, move and release traffic. */

@@ -7,7 +7,10 @@ import type { Handshake } from './handshake.ts';
 
 /** One attempt to use a server. The attempts of one caller have the same `signal`. */
 export interface Attempt {
-  readonly endpoint: Endpoint & { readonly checksLastAttempt?: boolean };
+  readonly endpoint: Endpoint & {
+    readonly checksLastAttempt?: boolean;
+    readonly client?: object | undefined;
+  };
   readonly credentials: StaticCredentials;
   readonly signal: AbortSignal;
 }
@@ -15,9 +18,9 @@ export interface Attempt {
 export function factsOf(connection: Handshake | RespSocket, { endpoint, signal }: Attempt): Facts {
   return {
     stage: stageOf(connection),
-    isPending:
-      connection instanceof RespSocket ? connection.awaitsReplySince !== undefined : !connection.isDone,
+    sendsProbes: !(connection instanceof RespSocket || connection.isDone || connection.response),
     caller: callerOf(signal),
+    hasClient: endpoint.client !== undefined,
     isMonitor: endpoint.checksLastAttempt === true,
     mayBeBalanced: endpoint.mayBeBalanced?.() === true,
   };
@@ -26,6 +29,7 @@ export function factsOf(connection: Handshake | RespSocket, { endpoint, signal }
 export function compareAttempts(earlier: Attempt, next: Attempt): NextAttempt {
   return {
     isSameCaller: earlier.signal === next.signal,
+    isSameClient: next.endpoint.client !== undefined && next.endpoint.client === earlier.endpoint.client,
     login: compareLogins(earlier.credentials, next.credentials),
   };
 }

@@ -15,10 +15,11 @@ import {
 type Situation = Facts & NextAttempt & ReplyTimes & ProbeFacts;
 
 const usual: Situation = {
-  ...{ stage: 'silent', isPending: true, caller: 'retries', isMonitor: false, mayBeBalanced: false },
-  ...{ isSameCaller: true, login: 'same' },
+  ...{ stage: 'silent', sendsProbes: false, mayBeBalanced: false },
+  ...{ caller: 'retries', hasClient: false, isMonitor: false },
+  ...{ isSameCaller: true, isSameClient: false, login: 'same' },
   ...{ waitedMs: 0, waitMs: 30_000, keptMs: 0, ageMs: 0 },
-  ...{ result: 'responded', wasSilent: false, kind: 'node' },
+  ...{ result: 'responded', mayBeOutdated: false, kind: 'node' },
 };
 
 const decide = {
@@ -34,8 +35,8 @@ const decide = {
 const balanced = { mayBeBalanced: true };
 const monitor = { isMonitor: true };
 const gaveUp = { caller: 'gave-up', isSameCaller: false } as const;
-const handshake = { stage: 'handshake' } as const;
-const idle = { stage: 'replied', isPending: false } as const;
+const handshake = { stage: 'handshake', sendsProbes: true } as const;
+const afterResponse = { ...handshake, sendsProbes: false };
 
 // prettier-ignore
 it.each<[keyof typeof decide, string, Partial<Situation>, string]>([
@@ -50,9 +51,10 @@ it.each<[keyof typeof decide, string, Partial<Situation>, string]>([
   ['keep', 'the limit', { keptMs: 30_000 }, 'close limit'],
   ['keep', 'a cancelled handshake', { ...handshake, caller: 'cancelled' }, 'close abandoned'],
   ['keep', 'a caller has given up', gaveUp, 'keep 30000'],
-  ['keep', 'the same behind a load balancer', { ...gaveUp, ...balanced }, 'keep 30000'],
-  ['keep', 'the same on an idle socket', { ...gaveUp, ...balanced, ...idle }, 'close abandoned'],
+  ['keep', 'the same behind a load balancer', { ...gaveUp, ...balanced }, 'close abandoned'],
+  ['keep', 'the same for a client that may return', { ...gaveUp, ...balanced, hasClient: true }, 'keep 30000'],
   ['keep', 'the same during the handshake', { ...gaveUp, ...balanced, ...handshake }, 'keep 30000'],
+  ['keep', 'the same after a response to a probe', { ...gaveUp, ...balanced, ...afterResponse }, 'close abandoned'],
   ['keep', 'a monitor just before the limit', { ...monitor, keptMs: 29_999 }, 'keep 30000'],
   ['keep', 'a monitor at the limit', { ...monitor, keptMs: 30_000 }, 'keep 30000 isNextAttemptLast'],
   ['keep', 'the same during the handshake', { ...monitor, ...handshake, keptMs: 30_000 }, 'close limit'],
@@ -64,9 +66,10 @@ it.each<[keyof typeof decide, string, Partial<Situation>, string]>([
   ['continue', 'another caller', { isSameCaller: false }, 'continue'],
   ['continue', 'the same behind a load balancer', { ...balanced, isSameCaller: false }, 'skip'],
   ['continue', 'a handshake that its caller will retry', { ...balanced, ...handshake, isSameCaller: false }, 'skip'],
-  ['continue', 'a handshake that its caller has given up', { ...balanced, ...handshake, ...gaveUp }, 'continue'],
-  ['continue', 'a reply that its caller has given up', { ...balanced, ...gaveUp }, 'continue'],
-  ['continue', 'the same after the reply', { ...balanced, ...gaveUp, ...idle }, 'skip'],
+  ['continue', 'a handshake that another client has given up', { ...balanced, ...handshake, ...gaveUp }, 'probe'],
+  ['continue', 'the same after a response to a probe', { ...balanced, ...afterResponse, ...gaveUp }, 'skip'],
+  ['continue', 'a socket that another client has given up', { ...balanced, ...gaveUp }, 'skip'],
+  ['continue', 'a socket that the same client has given up', { ...balanced, ...gaveUp, isSameClient: true }, 'continue'],
   ['continue', 'an anonymous attempt', { login: 'other-kind' }, 'skip'],
   ['continue', 'another user', { login: 'other-user' }, 'close'],
   ['continue', 'another user before any login', { login: 'other-user', stage: 'unused' }, 'continue'],
@@ -75,7 +78,7 @@ it.each<[keyof typeof decide, string, Partial<Situation>, string]>([
   ['probe', 'a first response', {}, 'router'],
   ['probe', 'the same behind a load balancer', balanced, 'suspect'],
   ['probe', 'the same from a sentinel', { ...balanced, kind: 'sentinel' }, 'stuck'],
-  ['probe', 'a response after silence', { wasSilent: true }, 'stuck'],
+  ['probe', 'a response after silence, or for another client', { mayBeOutdated: true }, 'stuck'],
   ['probe', 'a response from another machine', { result: 'moved' }, 'stuck'],
 ])('%s: %s', (decision, _, situation, expected) => {
   expect(decide[decision]({ ...usual, ...situation })).toBe(expected);

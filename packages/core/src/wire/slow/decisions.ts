@@ -7,10 +7,12 @@ import type { ProbeResult } from './probe.ts';
 export interface Facts {
   /** A socket is `unused` until an attempt gets it, and `silent` from then until its first reply. */
   readonly stage: 'handshake' | 'unused' | 'silent' | 'replied';
-  /** Whether the server has yet to complete the handshake, or to send a reply. */
-  readonly isPending: boolean;
+  /** Whether this is a pending handshake, and no probe of its address has had a response. */
+  readonly sendsProbes: boolean;
   /** A caller that `gave-up` has stopped waiting, but another one may follow. */
   readonly caller: 'retries' | 'gave-up' | 'cancelled';
+  /** Whether the caller has named its client, whose next call can then be recognized. */
+  readonly hasClient: boolean;
   /** See `RetriedEndpoint.checksLastAttempt`. */
   readonly isMonitor: boolean;
   /** See `Endpoint.mayBeBalanced`. */
@@ -52,27 +54,31 @@ export function keeping(connection: Facts & { readonly keptMs: number }, limitMs
 }
 
 /** Whether the caller has cancelled, or has given up a connection that {@link continuing} gives to nobody else. */
-export function isAbandoned({ caller, isPending, mayBeBalanced }: Facts): boolean {
-  return caller === 'cancelled' || (caller === 'gave-up' && mayBeBalanced && !isPending);
+export function isAbandoned({ caller, hasClient, sendsProbes, mayBeBalanced }: Facts): boolean {
+  return caller === 'cancelled' || (caller === 'gave-up' && mayBeBalanced && !hasClient && !sendsProbes);
 }
 
 /** How an attempt differs from the one that has left a connection behind. */
 export interface NextAttempt {
   readonly isSameCaller: boolean;
+  /** A client with its own connect timeout is a new caller after each. */
+  readonly isSameClient: boolean;
   /** `other-kind`: only one of the two has a password. */
   readonly login: 'same' | 'other-user' | 'other-kind';
 }
 
-/** What an attempt does with a kept connection to its address. */
-export function continuing(connection: Facts & NextAttempt): 'continue' | 'skip' | 'close' {
-  const { isPending, caller, mayBeBalanced, isSameCaller, login } = connection;
+/** What an attempt does with a kept connection to its address. `probe`: continue until a probe gets a response. */
+export function continuing(connection: Facts & NextAttempt): 'continue' | 'probe' | 'skip' | 'close' {
+  const { caller, mayBeBalanced, isSameCaller, login } = connection;
   if (isSameCaller && awaitsCheck(connection)) return 'continue';
   if (login === 'other-kind') return 'skip';
   // The socket would stay logged in as the former user if the server does not need the new user's password.
   if (login === 'other-user' && isUsed(connection)) return 'close';
   if (isSameCaller || !mayBeBalanced) return 'continue';
-  // Another caller's idle socket may lead to a former master by now, and would reply at once.
-  return caller !== 'retries' && isPending ? 'continue' : 'skip';
+  if (caller === 'retries') return 'skip';
+  if (connection.isSameClient) return 'continue';
+  // The connection may lead to a former master by now. A probe can rule that out only during the handshake.
+  return connection.sendsProbes ? 'probe' : 'skip';
 }
 
 /** Behind a load balancer, a socket without a reply says nothing about the clients' sockets. */
@@ -96,14 +102,14 @@ export type Finding = 'stuck' | 'suspect' | 'router';
 
 export interface ProbeFacts {
   readonly result: Exclude<ProbeResult, 'silent'>;
-  /** Whether an earlier probe for this handshake had no response. */
-  readonly wasSilent: boolean;
+  /** Whether an earlier probe for this handshake had no response, or another client has started it. */
+  readonly mayBeOutdated: boolean;
   readonly kind: ServerKind;
   readonly mayBeBalanced: boolean;
 }
 
-export function findingOf({ result, wasSilent, kind, mayBeBalanced }: ProbeFacts): Finding {
-  if (wasSilent || result === 'moved') return 'stuck';
+export function findingOf({ result, mayBeOutdated, kind, mayBeBalanced }: ProbeFacts): Finding {
+  if (mayBeOutdated || result === 'moved') return 'stuck';
   if (!mayBeBalanced) return 'router';
   // A sentinel gets one handshake from each process, so it can afford a second. A node gets one from each client too.
   return kind === 'sentinel' ? 'stuck' : 'suspect';

@@ -16,11 +16,12 @@ export class Handshake {
   keptSince: number | undefined;
   /** From its own probe, or from that of an earlier handshake with the address. It ends the probes. */
   response: ProbeResponse | undefined;
+  /** See `ProbeFacts.mayBeOutdated`. */
+  mayBeOutdated = false;
   readonly #dialing = new AbortController();
   readonly #result: Promise<RespSocket>;
   #socket: RespSocket | undefined;
   #hasFailed = false;
-  #wasSilent = false;
   #timeout: SwitchmasterError | undefined;
   #peer: string | undefined;
   #rejectWait: ((error: Error) => void) | undefined;
@@ -93,10 +94,11 @@ export class Handshake {
 
   async #probe(endpoint: Endpoint, signal: AbortSignal, replace: () => void): Promise<void> {
     const result = await probe(endpoint, signal, this.#peer);
-    this.#wasSilent ||= result === 'silent';
+    this.mayBeOutdated ||= result === 'silent';
     if (result === 'silent') return logProbe(endpoint, result);
     const mayBeBalanced = endpoint.mayBeBalanced?.() === true;
-    const finding = findingOf({ result, wasSilent: this.#wasSilent, kind: endpoint.kind, mayBeBalanced });
+    const { mayBeOutdated } = this;
+    const finding = findingOf({ result, mayBeOutdated, kind: endpoint.kind, mayBeBalanced });
     // The wait has ended during the grace period, so this handshake may only be a little slower.
     if (finding === 'stuck' && signal.aborted) return logProbe(endpoint, 'inconclusive');
     logProbe(endpoint, finding);

@@ -34,7 +34,8 @@ import { maxWaitMs } from './slowness.ts';
  *
  * 7. A first reply gets extra time only after a recent delay or a long silence. This applies to every sentinel too.
  * 8. A socket that is 30 s old gets no extra time.
- * 9. Another caller may continue on a connection only while its handshake or a reply is pending.
+ * 9. A connection serves only the client that has opened it, because the address may have moved before another one started.
+ *    A pending handshake can serve another client too, until a probe gets a response.
  */
 
 /** The endpoint of a caller that retries by itself. */
@@ -43,6 +44,8 @@ export interface RetriedEndpoint extends Endpoint {
   readonly slowConnections?: SlowConnections | undefined;
   /** Whether the caller checks for a dead connection in each attempt whose timeout closes the socket. */
   readonly checksLastAttempt?: boolean;
+  /** See `ConnectOptions.client`. */
+  readonly client?: object | undefined;
 }
 
 interface Entry {
@@ -142,7 +145,8 @@ export class SlowConnections {
       if (connection.isClosed || !isSameServer) continue;
       const action = continuing({ ...factsOf(connection, earlier), ...compareAttempts(earlier, attempt) });
       if (action === 'close') giveUp(entry, 'user');
-      if (action !== 'continue') continue;
+      if (action === 'close' || action === 'skip') continue;
+      if (action === 'probe' && connection instanceof Handshake) connection.mayBeOutdated = true;
       entry.remove();
       logContinue(connection, attempt.endpoint);
       return connection;
@@ -154,20 +158,13 @@ export class SlowConnections {
     const handshake = new Handshake(endpoint, (socket) => {
       this.#delays.recordWait(endpoint, handshake.startedAt);
       this.#responses.recordCompletedHandshake(endpoint);
-      socket.onReply = (sentAt) => {
-        this.#delays.recordReply(endpoint, sentAt);
-        this.#closeIfAbandoned(socket);
-      };
+      socket.onReply = (sentAt) => this.#delays.recordReply(endpoint, sentAt);
       // Until its first reply, a dropped connection looks like a slow one. So that reply must not wait for the next attempt.
       if (!this.#awaited.has(handshake)) socket.ping();
-      this.#closeIfAbandoned(handshake);
+      for (const entry of this.#entries) if (entry.connection === handshake) destroyIfAbandoned(entry);
     });
     handshake.response = this.#responses.get(endpoint);
     return handshake;
-  }
-
-  #closeIfAbandoned(connection: Handshake | RespSocket): void {
-    for (const entry of this.#entries) if (entry.connection === connection) destroyIfAbandoned(entry);
   }
 
   async #await(handshake: Handshake, attempt: Attempt): Promise<RespSocket | undefined> {

@@ -257,10 +257,11 @@ describe('behind a load balancer', () => {
     open: Open,
     relay: StallingRelay,
     signal?: AbortSignal,
+    client?: object,
   ): Promise<RespConnection> {
     const { handshakes } = relay;
     relay.isStalled = true;
-    const opening = open(patient, signal);
+    const opening = open({ ...patient, client }, signal);
     await until(() => relay.handshakes > handshakes);
     await setTimeout(patient.commandTimeoutMs / 2 + short);
     relay.resume();
@@ -278,16 +279,41 @@ describe('behind a load balancer', () => {
     expect(relay.handshakes).toBe(1);
   });
 
-  it('the socket of a caller that has given up serves the next one while its reply is pending', async () => {
+  it.each([
+    ['that client', true, 1],
+    ['no other client, because it may lead to a former master', false, 2],
+  ])('the socket that a client has given up serves %s', async (_, isSame, handshakes) => {
     const { open, relay, node } = await start();
-    const caller = new AbortController();
+    const [caller, client] = [new AbortController(), {}];
     node.hang('role');
-    const request = (await afterSlowHandshake(open, relay, caller.signal)).request('ROLE');
+    const request = (await afterSlowHandshake(open, relay, caller.signal, client)).request('ROLE');
     caller.abort(new DOMException('The timeout expired.', 'TimeoutError'));
     await expect(request).rejects.toMatchObject({ code: 'CLOSED' });
-    const next = await open(balanced);
+    const next = await open({ ...balanced, client: isSame ? client : {} });
     node.resume();
-    expect([await next.request('PING'), relay.handshakes]).toEqual(['PONG', 1]);
+    expect([await next.request('PING'), relay.handshakes]).toEqual(['PONG', handshakes]);
+  });
+
+  it('a handshake that completes between two attempts of a client serves the second', async () => {
+    const { open, relay, node } = await start({ isStalled: true });
+    const named = { ...balanced, client: {} };
+    await expect(open(named, AbortSignal.timeout(short))).rejects.toThrow('cancelled');
+    await until(() => relay.handshakes === 1);
+    relay.resume();
+    await until(() => node.received.length > 0);
+    await works(open, named);
+    expect(relay.handshakes).toBe(1);
+  });
+
+  it("a client leaves another one's handshake as soon as a probe gets a response", async () => {
+    const { open, relay } = await start({ isStalled: true });
+    const caller = new AbortController();
+    await handshakeTimesOut(open, balanced, caller.signal);
+    caller.abort(new DOMException('The timeout expired.', 'TimeoutError'));
+    await until(() => relay.handshakes === 1);
+    Object.assign(relay, { isStalled: false, onProbe: 'close' });
+    await works(open, balanced);
+    expect([relay.handshakes, relay.probes]).toEqual([2, 1]);
   });
 
   it('a connection that is older than the limit is closed at a timeout', async () => {

@@ -23,6 +23,7 @@ assertNoLeaks();
 const host = '127.0.0.1';
 const tls = { ca: certificate.ca };
 const balanced = { mayBeBalanced: () => true };
+const named = { ...balanced, client: {} };
 
 describe('the limit counts from the first timeout', () => {
   it('although late replies keep arriving', async () => {
@@ -172,19 +173,27 @@ describe('a stuck handshake', () => {
 
   it('is replaced more and more rarely if that happens behind a load balancer', async () => {
     const { open, relay } = await start({ isStalled: true });
-    await probeRouter(open, relay, balanced);
+    await probeRouter(open, relay, named);
     expect(relay.handshakes).toBe(1);
     const startedAt = performance.now();
-    while (relay.handshakes < 5) await handshakeTimesOut(open, balanced);
+    while (relay.handshakes < 5) await handshakeTimesOut(open, named);
     // Three handshakes have had about 8, 16 and 32 timeouts or more.
     expect(performance.now() - startedAt).toBeGreaterThan(50 * short);
   });
 
+  it("serves no other client after a router's response, because the address may have moved", async () => {
+    const { open, relay } = await start({ isStalled: true });
+    await probeRouter(open, relay, named);
+    relay.isStalled = false;
+    await works(open, { ...balanced, client: {} });
+    expect(relay.handshakes).toBe(2);
+  });
+
   it('is probed again once the address has worked for a timeout', async () => {
     const { open, relay } = await start({ isStalled: true });
-    await probeRouter(open, relay, balanced);
+    await probeRouter(open, relay, named);
     relay.resume();
-    await until(() => relay.open === 0);
+    (await works(open, named)).destroy();
     await setTimeout(2 * short);
     relay.isStalled = true;
     for (let count = 0; count < 20 && relay.probes === 1; count++) await handshakeTimesOut(open, balanced);
@@ -207,7 +216,7 @@ describe('a socket that no attempt can continue on is closed', () => {
   });
 
   it.each(['before', 'after'])(
-    'behind a load balancer, at its reply, if its caller has given up %s the timeout',
+    'behind a load balancer, if its caller gives up %s the timeout',
     async (when) => {
       const { open, relay, node } = await start({ isStalled: true, limitMs: 600_000 });
       const caller = new AbortController();
@@ -221,7 +230,6 @@ describe('a socket that no attempt can continue on is closed', () => {
       const request = connection.request('ROLE').catch(() => {});
       if (when === 'after') await request;
       caller.abort(new DOMException('The timeout expired.', 'TimeoutError'));
-      node.resume();
       await eventually(() => expect(relay.open).toBe(0));
     },
   );
