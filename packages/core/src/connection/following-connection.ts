@@ -35,7 +35,7 @@ export interface FollowingConnectionOptions {
   /** See {@link ConnectOptions.readOnly}. */
   readonly readOnly?: boolean | undefined;
   /** @internal See `ConnectOptions.client`. */
-  readonly client?: object | undefined;
+  readonly client?: AbortSignal | undefined;
 }
 
 /** How often a reader checks for a better node, in addition to every topology change. */
@@ -65,7 +65,7 @@ export class FollowingConnection {
   readonly #owner: ConnectionOwner;
   readonly #anonymous: boolean | undefined;
   readonly #readOnly: boolean | undefined;
-  readonly #client: object | undefined;
+  readonly #client: AbortSignal | undefined;
   readonly #follower: ConnectionFollower;
   readonly #replicas: PreferredReplicas;
   /** Dropped after the dial to save memory, because a process may have many connections. */

@@ -69,7 +69,7 @@ export class ClientConnector {
   }
 
   /** Created for each `connect()` call. Keeping these closures would cost memory in every client's resolver. */
-  #dialContext(readOnly: boolean, isReader: boolean, client?: object): DialContext {
+  #dialContext(readOnly: boolean, isReader: boolean, client?: AbortSignal): DialContext {
     const [monitor, waiters, { name }] = [this.#monitor, this.#waiters, this.#options];
     const forReads = (): NodeAddress | undefined => (readOnly ? readOnlyMaster(monitor.topology) : undefined);
     const usableMaster = (): NodeAddress | undefined => waiters.writableMaster() ?? forReads();
@@ -111,7 +111,7 @@ export class ClientConnector {
     };
   }
 
-  #endpoint(address: NodeAddress, client: object | undefined): NodeEndpoint {
+  #endpoint(address: NodeAddress, client: AbortSignal | undefined): NodeEndpoint {
     const endpoint = this.#monitor.nodes.endpoint(address, this.#options);
     if (!endpoint.tls) return endpoint;
     this.#slowConnections ??= new SlowConnections(this.#waiters.closing);

@@ -41,10 +41,10 @@ export interface ConnectOptions extends MasterOptions {
   /** Receives the error of each attempt that is retried. */
   readonly onRetry?: ((error: SwitchmasterError) => void) | undefined;
   /**
-   * @internal The same object for each call of one client, which can then continue on the slow connection that its last call
-   * has left. Default: each call is another client.
+   * @internal The same signal for each call of one client or pool, aborted when it stops retrying. Until then, a call can
+   * continue on the slow connection that an earlier one has left. Default: each call is another client.
    */
-  readonly client?: object | undefined;
+  readonly client?: AbortSignal | undefined;
 }
 
 /** Tracks the current master for one name, and notifies its followers when to hold, move and release traffic. */

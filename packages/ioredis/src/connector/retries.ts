@@ -18,11 +18,17 @@ export class Retries implements RetryPolicy {
   readonly #onRetry: () => void;
   #last: Attempt | undefined;
   #next: NextAttempt = { kind: 'first' };
+  #retrying = new AbortController();
 
   constructor(options: ClientOptions, onRetry: () => void) {
     this.#options = options;
     this.#onRetry = onRetry;
     wrapRetryHooks(options, this);
+  }
+
+  /** Aborted when the client stops retrying. A later `connect()` has a new signal. */
+  get signal(): AbortSignal {
+    return this.#retrying.signal;
   }
 
   /** To be called when ioredis connects. A client that has ended has no pending retry. */
@@ -40,6 +46,7 @@ export class Retries implements RetryPolicy {
   /** Cancels the retry that ioredis is about to make, if there is one. */
   cancel(): void {
     if (this.#next.kind === 'retry') this.#next = { kind: 'cancelled' };
+    this.#stop();
   }
 
   /** ioredis' retry delay cannot be cancelled. This therefore returns 0, and the next attempt waits instead. */
@@ -47,7 +54,10 @@ export class Retries implements RetryPolicy {
     if (this.isResolverClosed) return null;
     const last = this.#last;
     const delayMs = last?.end === 'interrupted' ? this.#skipRetryLimitOnce() : userHook();
-    if (typeof delayMs !== 'number') return delayMs;
+    if (typeof delayMs !== 'number') {
+      this.#stop();
+      return delayMs;
+    }
     this.#onRetry();
     this.#last = undefined;
     this.#next = { kind: 'retry', delayMs: last?.wasStable ? 0 : delayMs };
@@ -59,6 +69,11 @@ export class Retries implements RetryPolicy {
     const isOwn = restoreError(error);
     reportReply(this.#options, error);
     return !isOwn && userHook();
+  }
+
+  #stop(): void {
+    this.#retrying.abort();
+    this.#retrying = new AbortController();
   }
 
   /**

@@ -9,7 +9,7 @@ import type { Handshake } from './handshake.ts';
 export interface Attempt {
   readonly endpoint: Endpoint & {
     readonly checksLastAttempt?: boolean;
-    readonly client?: object | undefined;
+    readonly client?: AbortSignal | undefined;
   };
   readonly credentials: StaticCredentials;
   readonly signal: AbortSignal;
@@ -20,7 +20,7 @@ export function factsOf(connection: Handshake | RespSocket, { endpoint, signal }
     stage: stageOf(connection),
     sendsProbes: !(connection instanceof RespSocket || connection.isDone || connection.response),
     caller: callerOf(signal),
-    hasClient: endpoint.client !== undefined,
+    clientRetries: endpoint.client?.aborted === false,
     isMonitor: endpoint.checksLastAttempt === true,
     mayBeBalanced: endpoint.mayBeBalanced?.() === true,
   };

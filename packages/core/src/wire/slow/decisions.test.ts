@@ -16,7 +16,7 @@ type Situation = Facts & NextAttempt & ReplyTimes & ProbeFacts;
 
 const usual: Situation = {
   ...{ stage: 'silent', sendsProbes: false, mayBeBalanced: false },
-  ...{ caller: 'retries', hasClient: false, isMonitor: false },
+  ...{ caller: 'retries', clientRetries: false, isMonitor: false },
   ...{ isSameCaller: true, isSameClient: false, login: 'same' },
   ...{ waitedMs: 0, waitMs: 30_000, keptMs: 0, ageMs: 0 },
   ...{ result: 'responded', mayBeOutdated: false, kind: 'node' },
@@ -52,7 +52,7 @@ it.each<[keyof typeof decide, string, Partial<Situation>, string]>([
   ['keep', 'a cancelled handshake', { ...handshake, caller: 'cancelled' }, 'close abandoned'],
   ['keep', 'a caller has given up', gaveUp, 'keep 30000'],
   ['keep', 'the same behind a load balancer', { ...gaveUp, ...balanced }, 'close abandoned'],
-  ['keep', 'the same for a client that may return', { ...gaveUp, ...balanced, hasClient: true }, 'keep 30000'],
+  ['keep', 'the same for a client that retries', { ...gaveUp, ...balanced, clientRetries: true }, 'keep 30000'],
   ['keep', 'the same during the handshake', { ...gaveUp, ...balanced, ...handshake }, 'keep 30000'],
   ['keep', 'the same after a response to a probe', { ...gaveUp, ...balanced, ...afterResponse }, 'close abandoned'],
   ['keep', 'a monitor just before the limit', { ...monitor, keptMs: 29_999 }, 'keep 30000'],

@@ -11,8 +11,8 @@ export interface Facts {
   readonly sendsProbes: boolean;
   /** A caller that `gave-up` has stopped waiting, but another one may follow. */
   readonly caller: 'retries' | 'gave-up' | 'cancelled';
-  /** Whether the caller has named its client, whose next call can then be recognized. */
-  readonly hasClient: boolean;
+  /** Whether the caller's client is known to make another call. See `RetriedEndpoint.client`. */
+  readonly clientRetries: boolean;
   /** See `RetriedEndpoint.checksLastAttempt`. */
   readonly isMonitor: boolean;
   /** See `Endpoint.mayBeBalanced`. */
@@ -54,8 +54,8 @@ export function keeping(connection: Facts & { readonly keptMs: number }, limitMs
 }
 
 /** Whether the caller has cancelled, or has given up a connection that {@link continuing} gives to nobody else. */
-export function isAbandoned({ caller, hasClient, sendsProbes, mayBeBalanced }: Facts): boolean {
-  return caller === 'cancelled' || (caller === 'gave-up' && mayBeBalanced && !hasClient && !sendsProbes);
+export function isAbandoned({ caller, clientRetries, sendsProbes, mayBeBalanced }: Facts): boolean {
+  return caller === 'cancelled' || (caller === 'gave-up' && mayBeBalanced && !clientRetries && !sendsProbes);
 }
 
 /** How an attempt differs from the one that has left a connection behind. */

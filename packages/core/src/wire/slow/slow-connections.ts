@@ -34,8 +34,8 @@ import { maxWaitMs } from './slowness.ts';
  *
  * 7. A first reply gets extra time only after a recent delay or a long silence. This applies to every sentinel too.
  * 8. A socket that is 30 s old gets no extra time.
- * 9. A connection serves only the client that has opened it, because the address may have moved before another one started.
- *    A pending handshake can serve another client too, until a probe gets a response.
+ * 9. A connection serves only the retries of the client that has opened it, because the address may have moved before
+ *    another one started. A pending handshake can serve another client too, until a probe gets a response.
  */
 
 /** The endpoint of a caller that retries by itself. */
@@ -45,7 +45,7 @@ export interface RetriedEndpoint extends Endpoint {
   /** Whether the caller checks for a dead connection in each attempt whose timeout closes the socket. */
   readonly checksLastAttempt?: boolean;
   /** See `ConnectOptions.client`. */
-  readonly client?: object | undefined;
+  readonly client?: AbortSignal | undefined;
 }
 
 interface Entry {
@@ -127,11 +127,11 @@ export class SlowConnections {
     const cancelTimer = after(forMs, () => giveUp(entry, 'limit'));
     const remove = (): void => {
       cancelTimer();
-      signal.removeEventListener('abort', onAbort);
+      for (const one of [signal, endpoint.client]) one?.removeEventListener('abort', onAbort);
       this.#entries.delete(entry);
     };
     const entry: Entry = { key: addressKey(endpoint.address), attempt, connection, remove };
-    signal.addEventListener('abort', onAbort);
+    for (const one of [signal, endpoint.client]) one?.addEventListener('abort', onAbort);
     this.#entries.add(entry);
     logKeep(connection, endpoint, forMs);
   }

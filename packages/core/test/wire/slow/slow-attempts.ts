@@ -14,6 +14,9 @@ export const short = 50;
 /** For steps that must succeed, also on a busy machine. */
 const long = 20_000;
 
+/** For `RetriedEndpoint.client`. */
+export const newClient = (): AbortSignal => new AbortController().signal;
+
 export type Open = (changes?: Partial<RetriedEndpoint>, signal?: AbortSignal) => Promise<RespConnection>;
 
 /** Returns a function that makes one attempt of the same owner. */

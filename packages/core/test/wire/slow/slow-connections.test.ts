@@ -5,6 +5,7 @@ import type { RespConnection } from '../../../src/wire/resp-connection.ts';
 import {
   certificate,
   handshakeTimesOut,
+  newClient,
   ownerOf,
   roleTimesOut,
   short,
@@ -257,7 +258,7 @@ describe('behind a load balancer', () => {
     open: Open,
     relay: StallingRelay,
     signal?: AbortSignal,
-    client?: object,
+    client?: AbortSignal,
   ): Promise<RespConnection> {
     const { handshakes } = relay;
     relay.isStalled = true;
@@ -284,25 +285,37 @@ describe('behind a load balancer', () => {
     ['no other client, because it may lead to a former master', false, 2],
   ])('the socket that a client has given up serves %s', async (_, isSame, handshakes) => {
     const { open, relay, node } = await start();
-    const [caller, client] = [new AbortController(), {}];
+    const [caller, client] = [new AbortController(), newClient()];
     node.hang('role');
     const request = (await afterSlowHandshake(open, relay, caller.signal, client)).request('ROLE');
     caller.abort(new DOMException('The timeout expired.', 'TimeoutError'));
     await expect(request).rejects.toMatchObject({ code: 'CLOSED' });
-    const next = await open({ ...balanced, client: isSame ? client : {} });
+    const next = await open({ ...balanced, client: isSame ? client : newClient() });
     node.resume();
     expect([await next.request('PING'), relay.handshakes]).toEqual(['PONG', handshakes]);
   });
 
   it('a handshake that completes between two attempts of a client serves the second', async () => {
     const { open, relay, node } = await start({ isStalled: true });
-    const named = { ...balanced, client: {} };
+    const named = { ...balanced, client: newClient() };
     await expect(open(named, AbortSignal.timeout(short))).rejects.toThrow('cancelled');
     await until(() => relay.handshakes === 1);
     relay.resume();
     await until(() => node.received.length > 0);
     await works(open, named);
     expect(relay.handshakes).toBe(1);
+  });
+
+  it('the connection that a client has given up is closed when that client stops retrying', async () => {
+    const { open, relay, node } = await start({ isStalled: true, limitMs: 600_000 });
+    const client = new AbortController();
+    await expect(open({ ...balanced, client: client.signal }, AbortSignal.timeout(short))).rejects.toThrow(
+      'cancelled',
+    );
+    relay.resume();
+    await until(() => node.received.length > 0);
+    client.abort();
+    await eventually(() => expect([relay.handshakes, relay.open]).toEqual([1, 0]));
   });
 
   it("a client leaves another one's handshake as soon as a probe gets a response", async () => {
