@@ -10,20 +10,23 @@ const countHit = `
 
 /** Counts requests across all instances of the service. If Redis fails, `fallback` counts, or else the call rejects. */
 export class RateLimitStorage implements ThrottlerStorage {
-  constructor(
-    private readonly runScript: RunScript,
-    private readonly fallback?: ThrottlerStorage,
-  ) {}
+  readonly #runScript: RunScript;
+  readonly #fallback: ThrottlerStorage | undefined;
+
+  constructor(runScript: RunScript, fallback?: ThrottlerStorage) {
+    this.#runScript = runScript;
+    this.#fallback = fallback;
+  }
 
   async increment(key: string, ttl: number, limit: number, blockDuration: number, throttlerName: string) {
     const args = [Math.ceil(ttl), Math.floor(limit), Math.ceil(blockDuration)].map(finite);
     try {
-      const reply = await this.runScript(countHit, `throttle:${throttlerName}:${key}`, args);
+      const reply = await this.#runScript(countHit, `throttle:${throttlerName}:${key}`, args);
       const [totalHits, seconds] = reply as [number, number];
       return { totalHits, isBlocked: totalHits > limit, timeToExpire: seconds, timeToBlockExpire: seconds };
     } catch (error) {
-      if (!this.fallback) throw error;
-      return await this.fallback.increment(key, ttl, limit, blockDuration, throttlerName);
+      if (!this.#fallback) throw error;
+      return await this.#fallback.increment(key, ttl, limit, blockDuration, throttlerName);
     }
   }
 }
