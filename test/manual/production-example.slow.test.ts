@@ -57,7 +57,7 @@ test.for(libraries)(
     await eventually(() => expect(log.mock.calls).toEqual([['to Ada'], ['to Grace']]));
     expect(await service.userOf(await service.logIn('Ada'))).toBe('Ada');
     expect(await service.withLock('lock', () => service.withLock('lock', async () => 'twice'))).toBe('busy');
-    // After a stall, a request is counted apart.
+    // After a stall, the process counts a request by itself, from 0.
     await eventually(async () => expect(await service.isAllowed('Ada', 1, 60_000)).toBe(false));
     expect(await service.isAllowed('Grace', 1, 60_000)).toBe(true);
 

@@ -260,7 +260,7 @@ describe.each(libraries)('with %s', (library: Library) => {
   });
 
   describe('the limiter', () => {
-    // On a busy machine, a request that takes 250 ms would be counted apart.
+    // On a busy machine, a request that takes 250 ms would be counted by the process, from 0.
     const loadLimiter = (): Promise<Recipes> => load('limiter', (code) => code.replace('250', '20_000'));
 
     test.each([
