@@ -79,6 +79,8 @@ export interface Connection {
   readonly shortPath: ShortPath;
   readonly flow: FlowControl;
   readonly replyCheck: ReplyCheck;
+  /** Separate, because the resolver must learn of each write that passes, and of no read. */
+  readonly readCheck: ReplyCheck;
   lastReadAt: number;
   /** While the queue waits for a reply (`sending/silence.ts`): `lastReadAt` when that began. */
   silentSince: number | undefined;
@@ -122,6 +124,7 @@ export function createConnection(dial: Dial): Connection {
     shortPath: createShortPath(),
     flow: new FlowControl(),
     replyCheck: new ReplyCheck(),
+    readCheck: new ReplyCheck(),
     lastReadAt: -Infinity,
     silentSince: undefined,
     closedAt: undefined,

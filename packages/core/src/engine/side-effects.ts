@@ -1,3 +1,4 @@
+import { readsData } from '../commands/harmful-resends.ts';
 import { isServerControl } from '../commands/server-controls.ts';
 import { errorOf, type Exchange } from './exchange.ts';
 import { subcommandOf, type Request } from './protocol/request.ts';
@@ -35,6 +36,12 @@ export function isOpaque({ sent: { command } }: Exchange): boolean {
 
 export function mayHaveWritten(exchange: Exchange): boolean {
   return exchange.sent.command.effect === 'write' && hasSideEffect(exchange);
+}
+
+/** Whether the reply depends on the server's data. That includes the error of a write, such as `WRONGTYPE`. */
+export function dependsOnData({ sent: { command }, session }: Exchange): boolean {
+  if (session.transaction) return command.kind === 'exec' && command.effect === 'write';
+  return command.effect === 'write' || readsData(command);
 }
 
 /** Whether an earlier attempt has run on the former master, so that it takes effect if the promotion is undone. */

@@ -7,8 +7,8 @@ test('a client waits for sentinel events after every event-loop stall, not only 
   onTestFinished(monitorEventLoop());
   const gate = new StallGate(() => {});
   for (let stall = 0; stall < 3; stall++) {
-    await eventually(() => !isLagging() && !gate.isBlocked);
+    await eventually(() => !isLagging() && !gate.blocks());
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 120);
-    expect(gate.isBlocked).toBe(true);
+    expect(gate.blocks()).toBe(true);
   }
 });

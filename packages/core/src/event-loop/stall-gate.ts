@@ -20,13 +20,14 @@ export class StallGate {
     this.#resume = resume;
   }
 
-  /** Whether the client must wait. If so, `resume` will be called. */
-  get isBlocked(): boolean {
-    return this.#isWaiting || this.#mustWait();
+  get isWaiting(): boolean {
+    return this.#isWaiting;
   }
 
-  #mustWait(): boolean {
-    if (!isLagging()) {
+  /** Whether the client must wait. If so, `resume` will be called. `isExempt` is called only after a stall. */
+  blocks(isExempt?: () => boolean): boolean {
+    if (this.#isWaiting) return true;
+    if (!isLagging() || isExempt?.()) {
       this.#hasWaited = false;
       return false;
     }

@@ -62,7 +62,7 @@ export class ClientHandle<Client> {
 
   /** Whether calls must wait until the sentinel events that arrived during an event-loop stall have been read. */
   get isStalled(): boolean {
-    return this.#stallGate.isBlocked;
+    return this.#stallGate.blocks();
   }
 
   /** Resolves when there may be capacity again, or when the client is retired. Supports one caller at a time. */

@@ -32,6 +32,7 @@ function parse(steps: string): Exchange[] {
 
 const crash: Evidence = {
   isSafe: ({ reply }) => reply?.readAt === 0,
+  wasSentInTime: () => true,
   isRefused: (exchange) => classifyServerError(errorOf(exchange) ?? '') !== undefined,
   wasSilent: false,
   promotedAt: undefined,

@@ -1,15 +1,35 @@
+import type { ReplyCheck, ReplyCheckFacts } from '../../connection/reply-check.ts';
 import type { Connection } from '../connection.ts';
+import type { Batch } from '../exchange.ts';
 import type { Engine } from '../state.ts';
 
-/** Runs the reply check for a reply that was read at `readAt`, and schedules another step if it needs an I/O poll. */
-export function checkReply(
+/** Whether the reply to a write was read before any promotion, so that the next master has the write. */
+export function checkReply(engine: Engine, connection: Connection, readAt: number): boolean {
+  return precedesPromotion(engine, connection, connection.replyCheck, readAt, engine.facts);
+}
+
+/** Whether a read was sent before any promotion, so that it sees every write that was acknowledged before it began. */
+export function checkRead(engine: Engine, connection: Connection, { sentAt, isLate }: Batch): boolean {
+  if (!isLate) return true;
+  const { facts } = engine;
+  return precedesPromotion(engine, connection, connection.readCheck, sentAt, {
+    knownThrough: () => facts.knownThrough(),
+    // A read acknowledges nothing, so the resolver must not record its time.
+    checkReply: () => facts.checkReply(-Infinity),
+  });
+}
+
+/** Schedules another step if the check needs an I/O poll. */
+function precedesPromotion(
   engine: Engine,
-  { dial, traffic, replyCheck }: Connection,
-  readAt: number,
+  { dial, traffic }: Connection,
+  check: ReplyCheck,
+  at: number,
+  facts: ReplyCheckFacts,
 ): boolean {
-  if (replyCheck.hasPassed(readAt) || dial.role === 'replica') return true;
+  if (check.hasPassed(at) || dial.role === 'replica') return true;
   if (traffic === 'moved') return false;
-  const verdict = replyCheck.run(readAt, engine.facts);
+  const verdict = check.run(at, facts);
   if (verdict === 'needs-poll') engine.effects.push({ type: 'poll' });
   return verdict === 'safe';
 }

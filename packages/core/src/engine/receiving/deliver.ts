@@ -11,9 +11,9 @@ import { nextSession } from '../session/session.ts';
 import { userOf } from '../session/settings.ts';
 import { queuedCommands } from '../session/transaction.ts';
 import { isAnsweredWrite } from '../session/unconfirmed-writes.ts';
-import { acknowledgesWrite, mayHaveWritten, repeatsLateWrite } from '../side-effects.ts';
+import { acknowledgesWrite, dependsOnData, mayHaveWritten, repeatsLateWrite } from '../side-effects.ts';
 import { mainConnection, replicaConnection, type Engine } from '../state.ts';
-import { checkReply } from './check-reply.ts';
+import { checkRead, checkReply } from './check-reply.ts';
 import { handleRefusal } from './refusals.ts';
 
 /**
@@ -34,7 +34,7 @@ export function deliverReplies(engine: Engine): void {
     const { exchange, header } = reply;
     if (exchange && header.type === 'error' && handleRefusal(engine, connection, exchange, header.text))
       return;
-    if (!checkWrite(engine, connection, reply)) return;
+    if (!mayDeliver(engine, connection, reply)) return;
     if (!reply.isComplete) return forwardPartial(engine, reply);
     messages.shift();
     deliver(engine, reply);
@@ -86,12 +86,13 @@ function nextSource(engine: Engine): Connection | undefined {
   return fromReplica?.exchange?.sequence === engine.answered ? replica : undefined;
 }
 
-/** Returns `false` if the reply must be held back, because a failover could lose its write. */
-function checkWrite(engine: Engine, connection: Connection, { exchange, readAt }: Reply): boolean {
+/** Returns `false` if the reply must be held back, because a failover could lose its write, or may have made it stale. */
+function mayDeliver(engine: Engine, connection: Connection, { exchange, readAt }: Reply): boolean {
   // Any message in passthrough mode may be the acknowledgement of a write.
   if (!exchange)
     return connection.reader.confirmed.mode !== 'passthrough' || checkReply(engine, connection, readAt);
-  if (!mayHaveWritten(exchange) && !repeatsLateWrite(exchange)) return true;
+  if (!mayHaveWritten(exchange) && !repeatsLateWrite(exchange))
+    return !dependsOnData(exchange) || checkRead(engine, connection, exchange.batch);
   if (!checkReply(engine, connection, readAt) || exchange.durable?.confirmation.status === 'pending')
     return false;
   if (!isUnconfirmed(connection, exchange)) return true;

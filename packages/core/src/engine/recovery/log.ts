@@ -27,6 +27,7 @@ function reasonFor({ exchange, outcome, action, losses }: Decision): string {
       ? `It was in flight on ${losses} lost connections`
       : 'A later write may have run';
   if (outcome === 'too-late') return 'Offsets show that the new master lacks it';
+  if (outcome === 'may-be-stale') return 'Its reply may be stale';
   const refusal = classifyServerError(errorOf(exchange) ?? '');
   if (refusal) return `The server refused it (${refusal})`;
   return hasSideEffect(exchange) ? 'The server did not run it' : 'It has changed nothing';

@@ -6,7 +6,7 @@ import { closeConnection } from '../effects.ts';
 import type { PromotedNode } from '../events.ts';
 import type { Exchange } from '../exchange.ts';
 import { argsOf, type Request } from '../protocol/request.ts';
-import { checkReply } from '../receiving/check-reply.ts';
+import { checkRead, checkReply } from '../receiving/check-reply.ts';
 import { deliver } from '../receiving/deliver.ts';
 import { willResend } from '../receiving/refusals.ts';
 import { replicaConnection, type Engine } from '../state.ts';
@@ -136,7 +136,8 @@ function isInDoubt({ outcome }: Assessed): boolean {
   return outcome === 'may-have-run';
 }
 
-function unsettled(connection: Connection | undefined): Exchange[] {
+/** The client's commands whose replies it has not received. */
+export function unsettled(connection: Connection | undefined): Exchange[] {
   if (!connection) return [];
   const { reader } = connection;
   reader.predict();
@@ -162,6 +163,10 @@ function evidenceOf(
       exchange.reply !== undefined &&
       !isUnconfirmed(main, exchange) &&
       checkReply(engine, main, exchange.reply.readAt),
+    wasSentInTime(exchange) {
+      const connection = sourceOf(exchange);
+      return connection !== undefined && checkRead(engine, connection, exchange.batch);
+    },
     isRefused(exchange) {
       const connection = sourceOf(exchange);
       return connection !== undefined && willResend(engine, connection, exchange);

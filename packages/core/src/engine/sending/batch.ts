@@ -21,8 +21,12 @@ export interface Draft {
   session: Session;
 }
 
+export function createBatch({ now, facts }: Engine, { peer }: Connection): Batch {
+  return { server: peer?.server ?? '', sentAt: now, isLate: now > facts.knownThrough(), yielded: undefined };
+}
+
 export function beginBatch(engine: Engine, connection: Connection): Draft {
-  const batch = { server: connection.peer?.server ?? '', sentAt: engine.now, yielded: undefined };
+  const batch = createBatch(engine, connection);
   return { engine, connection, batch, exchanges: [], session: connection.reader.predict() };
 }
 

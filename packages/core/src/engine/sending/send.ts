@@ -7,6 +7,7 @@ import { sendCommands } from './commands.ts';
 import { awaitsSubscribers } from './publish-delay.ts';
 import { goesToReplica, isIndependent, passesWriteHold } from './routing.ts';
 import { awaitsReply, needsReply, waitForReply } from './silence.ts';
+import { awaitsEvents } from './unread-events.ts';
 
 /** The offsets around a batch cannot tell which of its commands a new master has, so batches are kept small. */
 const maxBatch = { commands: 1000, bytes: 1024 * 1024 } as const;
@@ -40,9 +41,10 @@ function sendToMaster(engine: Engine): boolean {
   if (hasReads && !acceptsCommands(engine, replica)) return false;
   const capacity = capacityOf(engine, connection);
   const requests = takeBatch(engine, connection, capacity, hasReads ? isIndependent : undefined);
-  if (!needsReply(engine, connection, requests)) return sendBatch(engine, connection, requests);
+  const isStalled = awaitsEvents(engine, connection, requests);
+  if (!isStalled && !needsReply(engine, connection, requests)) return sendBatch(engine, connection, requests);
   engine.requests.requeue(requests);
-  waitForReply(engine, connection);
+  if (!isStalled) waitForReply(engine, connection);
   return false;
 }
 

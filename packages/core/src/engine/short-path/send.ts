@@ -2,10 +2,12 @@ import { ByteRanges } from '../byte-ranges.ts';
 import { isDrained, type Connection } from '../connection.ts';
 import type { Batch, Offsets } from '../exchange.ts';
 import { parseRequest, type Request } from '../protocol/request.ts';
+import { createBatch } from '../sending/batch.ts';
 import { beginOffsetQuery, canQueryOffset } from '../sending/offset-queries.ts';
 import { endsRange, planOffsets, type OffsetRanges } from '../sending/offset-ranges.ts';
 import { awaitsSubscribers } from '../sending/publish-delay.ts';
 import { needsReply } from '../sending/silence.ts';
+import { awaitsEvents } from '../sending/unread-events.ts';
 import { calledScript } from '../session/script-use.ts';
 import { receivesPushes } from '../session/session.ts';
 import type { Engine } from '../state.ts';
@@ -17,12 +19,12 @@ const maxBatchBytes = 1024 * 1024;
 export function sendOnShortPath(engine: Engine, connection: Connection): boolean {
   const source = engine.requests.onlyChunk;
   if (!source || source.length > maxBatchBytes || !isAvailable(engine, connection)) return false;
-  const server = connection.peer?.server ?? '';
-  const requests = parseIfSimple(engine, server, source);
+  const batch = createBatch(engine, connection);
+  const requests = parseIfSimple(engine, batch.server, source);
   if (!requests || needsReply(engine, connection, requests) || !engine.facts.mayWrite(connection))
     return false;
+  if (awaitsEvents(engine, connection, requests)) return false;
   const { length: commands } = requests;
-  const batch = { server, sentAt: engine.now, yielded: undefined };
   const hasWrite = requests.some(isWrite);
   const ranges =
     hasWrite && canQueryOffset(engine, connection) ? planOffsets(engine, connection, requests) : undefined;
