@@ -34,6 +34,11 @@ export class ReplyCheck {
   }
 }
 
+/** The facts for checking when a command was sent. That acknowledges nothing, so the resolver must not record the time. */
+export function withoutAcknowledging(facts: ReplyCheckFacts): ReplyCheckFacts {
+  return { knownThrough: () => facts.knownThrough(), checkReply: () => facts.checkReply(-Infinity) };
+}
+
 /**
  * Starts the timeout of a resolver that is cut off from the sentinels, as the check of a reply does. A reply that waits for
  * the replicas may have passed its check before the resolver was cut off.

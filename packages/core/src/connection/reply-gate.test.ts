@@ -145,10 +145,11 @@ test('after two failovers back to the same master, results are unsafe until the 
 });
 
 test.each([
-  ['the offsets', 2, true],
-  ['too low an offset', 1, false],
-  ['a lack of permissions', Infinity, false],
-])('after the move, a reply that was never checked, with %s', async (_, ms, passes) => {
+  ['the offsets', 2, true, true],
+  ['too low an offset', 1, true, false],
+  ['a lack of permissions', Infinity, true, false],
+  ['a command that may have followed the promotion', 2, false, false],
+])('after the move, a reply that was never checked, with %s', async (_, ms, wasSentInTime, passes) => {
   const resolver = createResolver();
   const gate = new ReplyGate(resolver, master, () => {});
   await fullPoll();
@@ -157,7 +158,7 @@ test.each([
   gate.passes(at);
   gate.close();
   resolver.confirmedThrough = at + ms;
-  expect(gate.passes(at + 1)).toBe(passes);
+  expect(gate.passes(at + 1, wasSentInTime)).toBe(passes);
 });
 
 test('a confirmation that has timed out ends only after the events are read', async () => {

@@ -55,10 +55,14 @@ export class ReplyGate {
     return this.#confirmingUntil !== undefined;
   }
 
-  /** Whether the next master will have a write whose reply was read at `readAt`. */
-  passes(readAt: number): boolean {
+  /**
+   * Whether the next master will have a write whose reply was read at `readAt`. A reply that may follow the promotion
+   * passes only if its command `wasSentInTime`, because it may otherwise depend on stale data.
+   */
+  passes(readAt: number, wasSentInTime: boolean = false): boolean {
     if (!this.#isClosed) this.#updateConfirming();
-    if (!this.#precedesPromotion(readAt)) return this.#isClosed && this.#isReplicated(readAt);
+    if (!this.#precedesPromotion(readAt))
+      return this.#isClosed && wasSentInTime && this.#isReplicated(readAt);
     if (this.#confirmingUntil === undefined || readAt < this.#resolver.confirmedThrough(this.#master))
       return true;
     if (!this.#isClosed) this.#scheduleRecheck(readAt);

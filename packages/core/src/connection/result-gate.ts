@@ -2,7 +2,8 @@ import { sameAddress, type NodeAddress } from '../address.ts';
 import { keepProcessAlive, now } from '../clock.ts';
 import { Queue } from '../queue.ts';
 import type { Resolver } from '../resolver/types.ts';
-import { ReplyGate } from './reply-gate.ts';
+import { replyCheckFacts, ReplyGate } from './reply-gate.ts';
+import { SendCheck } from './send-check.ts';
 
 /*
  * An old master keeps acknowledging writes that its successor lacks, and those writes are lost. A factory's client and
@@ -11,6 +12,8 @@ import { ReplyGate } from './reply-gate.ts';
  */
 
 interface PendingResult {
+  /** From {@link SendCheck.begin}, or `Infinity` if it is unknown when the call was sent. */
+  readonly lateAt: number;
   readonly readAt: number;
   readonly decide: (isSafe: boolean) => void;
 }
@@ -22,6 +25,7 @@ export class ResultGate {
   readonly #resolver: Resolver;
   readonly #isReplaced: () => boolean;
   readonly #replies: ReplyGate;
+  readonly #sends: SendCheck;
   readonly #pending = new Queue<PendingResult>();
   /** The config epoch in which the pending results began to wait for a failover. */
   #configEpoch = Infinity;
@@ -31,18 +35,27 @@ export class ResultGate {
     this.#resolver = resolver;
     this.#isReplaced = isReplaced;
     this.#replies = new ReplyGate(resolver, master, () => this.#flush());
+    this.#sends = new SendCheck(replyCheckFacts(resolver), isReplaced);
   }
 
-  /** Call this when a result arrives. `decide` gets `false` if the next master may lack the call's writes. */
-  check(decide: (isSafe: boolean) => void): void {
-    this.#pending.push({ readAt: now(), decide });
+  /** Call this when a call is sent. Returns the `lateAt` for {@link check}. */
+  begin(): number {
+    return this.#sends.begin();
+  }
+
+  /**
+   * Call this when a result arrives. `decide` gets `false` if the next master may lack the call's writes, or if the result
+   * may be stale.
+   */
+  check(decide: (isSafe: boolean) => void, lateAt: number = Infinity): void {
+    this.#pending.push({ lateAt, readAt: now(), decide });
     this.#flush();
   }
 
   /** Resolves when all results that have arrived so far are decided. */
   async drained(): Promise<void> {
     if (this.#pending.length === 0) return;
-    await new Promise((decide) => this.#pending.push({ readAt: -Infinity, decide }));
+    await new Promise((decide) => this.#pending.push({ lateAt: -Infinity, readAt: -Infinity, decide }));
   }
 
   #flush(): void {
@@ -51,7 +64,7 @@ export class ResultGate {
     // After a stall through two failovers, the same node can be the master again, with the data of another.
     const wasReplaced = !isReplaced && this.#resolver.topology.configEpoch > this.#configEpoch;
     for (let next = this.#pending.peek(); next; next = this.#pending.peek()) {
-      const isSafe = !wasReplaced && this.#replies.passes(next.readAt);
+      const isSafe = !wasReplaced && this.#replies.passes(next.readAt, this.#sends.hasPassed(next.lateAt));
       // The check can start a hold, whose `topology` event has then decided this result.
       if (this.#pending.peek() !== next) continue;
       if (!isSafe && !isReplaced && !wasReplaced) return this.#listen();
@@ -81,7 +94,7 @@ export class ResultGate {
 /**
  * For clients that use {@link Resolver.follow}: call this when the reply to a write arrives from `address`, before you pass
  * it on. It resolves to `false` if that master was replaced, and the new one may lack the write. Treat the write like one
- * that was in flight at a crash then: resend it or reject it.
+ * that was in flight at a crash then: resend it or reject it. For a read, `false` means that the reply may be stale.
  *
  * @example
  * const reply = await client.set('key', 'value');

@@ -162,9 +162,10 @@ export class CallQueue<Client> {
   #send(call: Call<Client>, handle: ReadyHandle<Client>): void {
     const repliesBefore = handle.replies;
     const sentAt = call.options.blocking ? undefined : now();
+    const lateAt = handle.results.begin();
     const onResult = (result: unknown): void => {
       handle.replyReceived(sentAt);
-      this.#deliver(call, handle, result);
+      this.#deliver(call, handle, result, lateAt);
     };
     const onError = (error: unknown): void => {
       if (error === abandoned) {
@@ -185,7 +186,7 @@ export class CallQueue<Client> {
   }
 
   /** A result can wait for the outcome of a failover, which has no limit if the new master is unusable. */
-  #deliver(call: Call<Client>, handle: ClientHandle<Client>, result: unknown): void {
+  #deliver(call: Call<Client>, handle: ClientHandle<Client>, result: unknown, lateAt: number): void {
     let isDecided = false;
     let cancelTimeout = (): void => {};
     handle.results.check((isSafe) => {
@@ -194,7 +195,7 @@ export class CallQueue<Client> {
       cancelTimeout();
       if (isSafe) call.resolve(result);
       else this.#retryOrReject(call, handle, 'lost', inDoubt(handle, true), true);
-    });
+    }, lateAt);
     if (isDecided) return;
     cancelTimeout = afterIo(this.#settings.resultTimeoutMs, () => {
       isDecided = true;

@@ -1,4 +1,4 @@
-import type { ReplyCheck, ReplyCheckFacts } from '../../connection/reply-check.ts';
+import { withoutAcknowledging, type ReplyCheck, type ReplyCheckFacts } from '../../connection/reply-check.ts';
 import type { Connection } from '../connection.ts';
 import type { Batch } from '../exchange.ts';
 import type { Engine } from '../state.ts';
@@ -10,13 +10,10 @@ export function checkReply(engine: Engine, connection: Connection, readAt: numbe
 
 /** Whether a read was sent before any promotion, so that it sees every write that was acknowledged before it began. */
 export function checkRead(engine: Engine, connection: Connection, { sentAt, isLate }: Batch): boolean {
-  if (!isLate) return true;
-  const { facts } = engine;
-  return precedesPromotion(engine, connection, connection.readCheck, sentAt, {
-    knownThrough: () => facts.knownThrough(),
-    // A read acknowledges nothing, so the resolver must not record its time.
-    checkReply: () => facts.checkReply(-Infinity),
-  });
+  return (
+    !isLate ||
+    precedesPromotion(engine, connection, connection.readCheck, sentAt, withoutAcknowledging(engine.facts))
+  );
 }
 
 /** Schedules another step if the check needs an I/O poll. */
