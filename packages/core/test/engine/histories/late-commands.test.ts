@@ -251,6 +251,28 @@ test.each<[title: string, options: TestOptions, history: string]>([
     poll`,
   ],
   [
+    'a client that compares keys resends a late read in front of a write in doubt to another key',
+    { inFlight: 'resend', comparesKeys: true, isResendable: (name) => name === 'get' },
+    `
+    open A
+      connected
+    stall 200
+    client: GET a, INCR b
+      to A: GET a, INCR b
+    A: $3|old|:2
+    promote A B 20
+      dial
+      to A: INFO
+    A: info(30)
+      close A
+    poll
+    open B
+      moved
+      to B: GET a, PING
+    B: $3|new|+PONG
+      to client: $3|new|-IN_DOUBT`,
+  ],
+  [
     'a late read is resent behind a write in doubt',
     {},
     `
