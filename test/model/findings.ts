@@ -1,3 +1,4 @@
+import type { ClientSetup } from './client/clients.ts';
 import type { PlannedHistory } from './scenarios/planned.ts';
 import type { History } from './scenarios/sentinel.ts';
 import type { StartHistory } from './scenarios/start.ts';
@@ -180,7 +181,23 @@ export const stallIntoHiddenFailover: Finding = history({
   ],
 });
 
+/** The process is frozen while it waits for I/O, and nothing changes on the old master. */
+const readAfterFreeze = (client: ClientSetup['client']): Finding =>
+  history({
+    setup: { ...setup, sentinels: 1, geography: near },
+    options: { switchOn: 'announcement', ...idle },
+    writers: [{ ...stream, client, everyMs: 300 }],
+    writersRead: true,
+    failovers: [failover({ stalls: [stall('notice', 'idle', { delayMs: 200, ms: 300 })] })],
+  });
+
+export const streamReadAfterFreeze: Finding = readAfterFreeze('stream');
+export const factoryReadAfterFreeze: Finding = readAfterFreeze('factory');
+
 export const findings = (seed: number): Readonly<Record<string, Finding>> => ({
+  'a stream reads the old master after a freeze': streamReadAfterFreeze,
+  'offsets confirm a stale read of a client factory': factoryReadAfterFreeze,
+  'offsets confirm a stale read for confirmWrite()': readAfterFreeze('follow'),
   'a report without SENTINEL MASTER ends the hold': deniedSentinelMaster,
   'a former master is not counted': history({
     options: { refreshIntervalMs: 30_000 },

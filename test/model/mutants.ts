@@ -8,6 +8,7 @@ import type { Invariant } from './checkers/invariants.ts';
 import {
   deniedSentinelMaster,
   durableStartInFailover,
+  factoryReadAfterFreeze,
   lateAnnouncement,
   longStall,
   otherReplicaReturns,
@@ -19,6 +20,7 @@ import {
   stallAfterHiddenStart,
   stallAtSecondSelection,
   stallIntoHiddenFailover,
+  streamReadAfterFreeze,
   twoStallsInHiddenFailover,
   unreachableEarlierLeader,
   unsynchronizedFormerMaster,
@@ -38,7 +40,7 @@ export interface Mutant {
   readonly seed?: number;
 }
 
-const { step, Followers, outcomesOf, awaitsAnnouncement } = realSubject;
+const { step, Followers, SendCheck, outcomesOf, awaitsAnnouncement } = realSubject;
 
 type Step = typeof step;
 
@@ -103,6 +105,12 @@ const neverCountingAgain = withStep((before, observation, now) => {
   const promotableReplicas = Math.min(before.promotableReplicas || Infinity, after.promotableReplicas);
   return [{ ...after, promotableReplicas }, changes];
 });
+
+class PassesEveryCall extends SendCheck {
+  override hasPassed(): boolean {
+    return true;
+  }
+}
 
 class IgnoresUnfollow extends Followers {
   override add(follower: Follower): () => void {
@@ -627,6 +635,20 @@ export const mutants: readonly Mutant[] = [
     kind: 'host',
     fixed: { leader: 's1', target: 'candidate', faultAtMs: 300, faultMs: 45_000 },
     subject: notCountingCandidate,
+  },
+  {
+    what: 'a stream does not check a late read',
+    breaks: 'no read is stale',
+    kind: 'planned',
+    fixed: streamReadAfterFreeze,
+    subject: { ...realSubject, checkRead: () => true },
+  },
+  {
+    what: 'a client factory does not check a late call',
+    breaks: 'no read is stale',
+    kind: 'planned',
+    fixed: factoryReadAfterFreeze,
+    subject: { ...realSubject, SendCheck: PassesEveryCall },
   },
   {
     what: 'a move forgets the last command in flight',

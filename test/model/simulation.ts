@@ -7,6 +7,7 @@ import { ForeignServer } from './servers/foreign-deployment.ts';
 import { durableExceptions, exceptions, type Exceptions } from './checkers/exceptions.ts';
 import { InvariantChecker } from './checkers/invariants.ts';
 import { judge } from './checkers/judge.ts';
+import { judgeReads } from './checkers/reads.ts';
 import type { RedisNode } from './servers/redis-node.ts';
 import { ReferenceClient } from './checkers/reference-client.ts';
 import { encode } from './base/resp.ts';
@@ -14,7 +15,7 @@ import { masterName } from './servers/sentinel.ts';
 import type { Server } from './servers/server.ts';
 import { Socket } from './client/socket.ts';
 import type { Timings } from './servers/timings.ts';
-import { Writer, type Write, type WriterSetup } from './client/writer.ts';
+import { Writer, type Read, type WriterSetup } from './client/writer.ts';
 
 /** What the histories of all kinds that run the whole client have in common. */
 export interface BaseHistory {
@@ -24,6 +25,8 @@ export interface BaseHistory {
   readonly writers: readonly WriterSetup[];
   /** Whether another stream reads from a replica. */
   readonly hasReader?: boolean;
+  /** Whether the writers also read from the master. */
+  readonly writersRead?: boolean;
   /** Seeds the latencies, the sentinels' ticks and all other small choices. */
   readonly seed: number;
 }
@@ -73,7 +76,9 @@ export class Simulation {
     this.world = world;
     this.process = new ClientProcess(world.clock, world.random.fork(), world.trace, history.process);
     this.checker = new InvariantChecker(world.trace, this.process);
-    this.writers = history.writers.map((setup, i) => new Writer(world, 'wxyz'.charAt(i), setup));
+    this.writers = history.writers.map(
+      (setup, i) => new Writer(world, 'wxyz'.charAt(i), setup, history.writersRead ?? false),
+    );
   }
 
   /** The node that traffic goes to. */
@@ -171,8 +176,8 @@ export class Simulation {
     if (!(yield* this.until(isDone, maxRecoveryMs)) && isStuck()) world.repair();
     if (!(yield* this.until(isDone, maxRecoveryMs)))
       return checker.fail('ends on the master', `not all writers have reached ${findMaster()}`);
-    const pending = (): Write | undefined =>
-      writers.flatMap(({ writes }) => writes).find(({ reply }) => reply === undefined);
+    const pending = (): Read | undefined =>
+      writers.flatMap(({ writes, reads }) => [...writes, ...reads]).find(({ reply }) => reply === undefined);
     for (const writer of writers) writer.stop();
     if (!(yield* this.until(() => !pending() && master() !== undefined, maxRecoveryMs, 100)) && pending())
       checker.fail('every write gets a reply', `${pending()?.tag} has none`);
@@ -181,7 +186,7 @@ export class Simulation {
   }
 
   judge(master: RedisNode): void {
-    this.#remarks = judge(this, master, this.#reference);
+    this.#remarks = judge(this, master, this.#reference).union(judgeReads(this, master));
   }
 
   #serverAt({ host, port }: NodeAddress): Server {

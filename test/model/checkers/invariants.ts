@@ -39,6 +39,7 @@ export const invariants = [
   'traffic survives',
   'no write is lost',
   'a write runs once',
+  'no read is stale',
   'only a pause',
   'every write gets a reply',
 ] as const;

@@ -26,18 +26,18 @@ export interface Environment {
   readonly dial: (address: NodeAddress) => Duplex;
 }
 
-/** Sends `RPUSH`, and resolves with the reply line: `:` and the length of the list, or `-` and an error. */
-export type Append = (tag: string) => Promise<string>;
+/** Sends a command, and resolves with the reply line. An error begins with `-`. */
+export type Send = (...command: string[]) => Promise<string>;
 
 const closedReply = '-CLOSED';
 
-export function createClient(setup: ClientSetup, environment: Environment): Append {
+export function createClient(setup: ClientSetup, environment: Environment): Send {
   if (setup.client === 'factory') return factoryClient(setup, environment);
   return setup.client === 'follow' ? followingClient(setup, environment) : streamClient(setup, environment);
 }
 
 /** The smallest Redis client: it matches reply lines to commands. */
-function appendOn(socket: Duplex, readsLargeValues = false): Append {
+function clientOn(socket: Duplex, readsLargeValues = false): Send {
   const pending: ((line: string) => void)[] = [];
   let rest = '';
   socket.on('data', (chunk: Buffer) => {
@@ -49,32 +49,32 @@ function appendOn(socket: Duplex, readsLargeValues = false): Append {
     .on('error', () => {})
     .on('close', () => pending.splice(0).forEach((resolve) => resolve(closedReply)));
   socket.resume();
-  const send: (...command: string[]) => Promise<string> = (...command) => {
+  const send: Send = (...command) => {
     if (!socket.writable) return Promise.resolve(closedReply);
     socket.write(encode(command));
     return new Promise((resolve) => pending.push(resolve));
   };
-  return (tag) => {
-    const reply = send('RPUSH', 'list', tag);
+  return (...command) => {
+    const reply = send(...command);
     if (readsLargeValues) void send('GET', 'large');
     return reply;
   };
 }
 
-function streamClient(setup: ClientSetup, { resolver }: Environment): Append {
+function streamClient(setup: ClientSetup, { resolver }: Environment): Send {
   const { client, resends, reconnects, readsLargeValues } = setup;
-  const open = (): readonly [Duplex, Append] => {
+  const open = (): readonly [Duplex, Send] => {
     const stream = core.createFailoverStream(resolver, {
       inFlight: resends ? 'resend' : 'reject',
       reconnect: reconnects,
       durable: client === 'durable' ? { replicas: 'all', timeoutMs: 10_000 } : undefined,
     });
-    return [stream, appendOn(stream, readsLargeValues)];
+    return [stream, clientOn(stream, readsLargeValues)];
   };
-  let [stream, append] = open();
-  return (tag) => {
-    if (!stream.writable) [stream, append] = open();
-    return append(tag);
+  let [stream, send] = open();
+  return (...command) => {
+    if (!stream.writable) [stream, send] = open();
+    return send(...command);
   };
 }
 
@@ -86,26 +86,26 @@ const failures: Readonly<Record<string, CallFailure>> = {
 
 const codeOf = (line: string): string => line.split(' ')[0] ?? '';
 
-function factoryClient({ resends, endsSockets }: ClientSetup, { resolver, dial }: Environment): Append {
+function factoryClient({ resends, endsSockets }: ClientSetup, { resolver, dial }: Environment): Send {
   const factory = core.createClientFactory(resolver, {
     create: async (address) => {
       const socket = dial(address);
       await new Promise((resolve, reject) => {
         socket.once('connect', resolve).once('error', () => reject(new Error(closedReply)));
       });
-      return { socket, append: appendOn(socket) };
+      return { socket, send: clientOn(socket) };
     },
     close: ({ socket }) => (endsSockets ? socket.end() : socket.destroy()),
     classifyError: (error) => failures[codeOf((error as Error).message)],
   });
-  const call = async (append: Append, tag: string): Promise<string> => {
-    const line = await append(tag);
+  const call = async (send: Send, command: readonly string[]): Promise<string> => {
+    const line = await send(...command);
     if (line.startsWith('-')) throw new Error(line);
     return line;
   };
-  return (tag) =>
+  return (...command) =>
     factory
-      .run(({ append }) => call(append, tag), { repeat: resends ? 'lost' : 'refused' })
+      .run(({ send }) => call(send, command), { repeat: resends ? 'lost' : 'refused' })
       .catch((error: unknown) => {
         const { code, message } = error as NodeJS.ErrnoException;
         return code ? `-${code} ${message}` : message;
@@ -113,11 +113,9 @@ function factoryClient({ resends, endsSockets }: ClientSetup, { resolver, dial }
 }
 
 /** A client as core's README describes it in "Follow a failover yourself". */
-function followingClient({ resends, endsSockets }: ClientSetup, { resolver, process }: Environment): Append {
+function followingClient({ resends, endsSockets }: ClientSetup, { resolver, process }: Environment): Send {
   const queue: (() => void)[] = [];
-  let current:
-    | { readonly socket: Duplex; readonly address: NodeAddress; readonly append: Append }
-    | undefined;
+  let current: { readonly socket: Duplex; readonly address: NodeAddress; readonly send: Send } | undefined;
   let isHeld = false;
   let attempts = 0;
   const flush = (): void => queue.splice(0).forEach((resume) => resume());
@@ -130,7 +128,7 @@ function followingClient({ resends, endsSockets }: ClientSetup, { resolver, proc
     if (socket === undefined)
       return void process.startTimer(() => attempt === attempts && void connect(), 100);
     const address = core.addressOf(socket) as NodeAddress;
-    current = { socket, address, append: appendOn(socket) };
+    current = { socket, address, send: clientOn(socket) };
     socket.on('close', () => attempt === attempts && suspect(address));
     flush();
   };
@@ -151,7 +149,7 @@ function followingClient({ resends, endsSockets }: ClientSetup, { resolver, proc
     },
   });
   void connect();
-  return async (tag) => {
+  return async (...command) => {
     for (;;) {
       core.applyDueHolds();
       const used = isHeld ? undefined : current;
@@ -159,7 +157,7 @@ function followingClient({ resends, endsSockets }: ClientSetup, { resolver, proc
         await new Promise<void>((resolve) => queue.push(resolve));
         continue;
       }
-      const line = await used.append(tag);
+      const line = await used.send(...command);
       const failure = failures[codeOf(line)];
       if (failure === 'lacks-replicas') return line;
       if (failure === undefined && (await core.confirmWrite(resolver, used.address))) return line;

@@ -1,3 +1,5 @@
+import { SendCheck } from '../../../packages/core/src/connection/send-check.ts';
+import { checkRead } from '../../../packages/core/src/engine/receiving/check-reply.ts';
 import { outcomesOf } from '../../../packages/core/src/engine/recovery/plan.ts';
 import { Followers } from '../../../packages/core/src/resolver/followers.ts';
 import { nextDeadline, step } from '../../../packages/core/src/topology/decisions.ts';
@@ -27,8 +29,10 @@ export const subject: {
   isHandedOver: typeof isHandedOver;
   isHandoverPending: typeof isHandoverPending;
   awaitsAnnouncement: typeof awaitsAnnouncement;
+  checkRead: typeof checkRead;
   outcomesOf: typeof outcomesOf;
   Followers: typeof Followers;
+  SendCheck: typeof SendCheck;
 } = {
   step,
   nextDeadline,
@@ -38,6 +42,8 @@ export const subject: {
   isHandedOver,
   isHandoverPending,
   awaitsAnnouncement,
+  checkRead,
   outcomesOf,
   Followers,
+  SendCheck,
 };

@@ -1,4 +1,4 @@
-import { createClient, type Append, type ClientSetup, type Environment } from './clients.ts';
+import { createClient, type ClientSetup, type Environment, type Send } from './clients.ts';
 import type { Deployment } from '../servers/deployment.ts';
 import type { Random } from '@switchmaster/test-support/random';
 
@@ -22,32 +22,37 @@ export interface Write {
   wasReplicated?: boolean;
 }
 
+export type Read = Pick<Write, 'tag' | 'writer' | 'calledAt' | 'reply' | 'repliedAt'>;
+
 const sparseEveryMs = 400;
 const maxPending = 100;
 
-/** A part of the application. It appends unique tags to one list, and records what it is told. */
+/** A part of the application. It appends unique tags to one list, may read it, and records what it is told. */
 export class Writer {
   readonly setup: WriterSetup;
   readonly writes: Write[] = [];
+  readonly reads: Read[] = [];
   /** It writes rarely after this time, which keeps a history cheap. */
   denseUntil: number = Infinity;
   readonly #name: string;
+  readonly #alsoReads: boolean;
   readonly #world: Deployment;
   readonly #random: Random;
-  #client: { readonly append: Append; readonly process: Environment['process'] } | undefined;
+  #client: { readonly send: Send; readonly process: Environment['process'] } | undefined;
   #pending = 0;
   #isStopped = false;
   #stopTimer = (): void => {};
 
-  constructor(world: Deployment, name: string, setup: WriterSetup) {
+  constructor(world: Deployment, name: string, setup: WriterSetup, alsoReads: boolean) {
     this.#world = world;
     this.#name = name;
+    this.#alsoReads = alsoReads;
     this.#random = world.random.fork();
     this.setup = setup;
   }
 
   connect(environment: Environment): void {
-    this.#client = { append: createClient(this.setup, environment), process: environment.process };
+    this.#client = { send: createClient(this.setup, environment), process: environment.process };
   }
 
   /** Writes now, and from now on. */
@@ -59,7 +64,12 @@ export class Writer {
     const delayMs = (isDense ? everyMs : sparseEveryMs) * (0.5 + this.#random.fraction());
     const count = isDense && this.#random.oneIn(5) ? burst : 1;
     const send = (): void => {
+      if (this.#readsNow()) {
+        void this.#read();
+        if (this.#random.oneIn(2)) return;
+      }
       for (let i = 0; i < count; i++) void this.#write(delayMs / count, isDense && burst === 1 ? chain : 0);
+      if (this.#readsNow()) void this.#read();
     };
     if (this.#pending < maxPending) void (this.#random.oneIn(3) ? process.startImmediate(send) : send());
     this.#stopTimer();
@@ -69,6 +79,21 @@ export class Writer {
 
   stop(): void {
     this.#isStopped = true;
+  }
+
+  #readsNow(): boolean {
+    return this.#alsoReads && this.#random.oneIn(2);
+  }
+
+  async #read(): Promise<void> {
+    const { clock, trace } = this.#world;
+    const read: Read = { tag: `${this.#name}-read${this.reads.length}`, writer: this, calledAt: clock.now };
+    this.reads.push(read);
+    this.#pending++;
+    read.reply = (await this.#client?.send('LLEN', 'list', read.tag)) ?? '';
+    read.repliedAt = clock.now;
+    this.#pending--;
+    trace?.log(this.setup.client, `${read.tag}, called at ${read.calledAt.toFixed(2)}, gets ${read.reply}`);
   }
 
   async #write(forMs: number, following: number): Promise<void> {
@@ -81,7 +106,7 @@ export class Writer {
     };
     this.writes.push(write);
     this.#pending++;
-    write.reply = (await this.#client?.append(write.tag)) ?? '';
+    write.reply = (await this.#client?.send('RPUSH', 'list', write.tag)) ?? '';
     write.repliedAt = clock.now;
     write.wasReplicated = this.#world.replicated.has(write.tag);
     this.#pending--;

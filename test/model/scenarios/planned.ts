@@ -200,6 +200,7 @@ export const plannedHistories: fc.Arbitrary<PlannedHistory> = fc.record({
     fc.record({ after: fc.constant('+try-failover'), delayMs: between(0, 100) }),
     undefined,
   ),
+  writersRead: fc.boolean(),
 });
 
 export function plannedScript(simulation: Simulation, history: PlannedHistory): Script {

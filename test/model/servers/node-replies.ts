@@ -16,7 +16,7 @@ export function replyOfNode(
     case 'PING':
       return '+PONG\r\n';
     case 'LLEN':
-      return encode(node.list.length);
+      return args[1] === undefined ? encode(node.list.length) : node.read(connection, args[1]);
     case 'GET':
       return `+${'x'.repeat(fullChunkBytes)}\r\n`;
     case 'INFO':

@@ -24,7 +24,7 @@ export interface Promotion {
   readonly hadReplica: boolean;
 }
 
-/** One execution of `RPUSH`. */
+/** One execution of `RPUSH`, or of a read. */
 export interface Run {
   readonly tag: string;
   readonly node: RedisNode;
@@ -84,6 +84,7 @@ export class RedisNode extends Server {
   /** When replicas came online. */
   readonly joinedAt: number[] = [];
   readonly runs: Run[] = [];
+  readonly reads: Run[] = [];
   /** Called once, while the reply to the next write is in flight. */
   readonly afterWrite: (() => void)[] = [];
   /** The periods in which the process was down. `to` is `Infinity` until the restart. */
@@ -128,6 +129,19 @@ export class RedisNode extends Server {
     this.writes++;
     connection.writeOffset = this.propagate(35, tag);
     const reply = `:${this.list.length}`;
+    this.runs.push(this.#run(connection, tag, reply));
+    for (const act of this.afterWrite.splice(0)) this.world.clock.after(0, act);
+    return `${reply}\r\n`;
+  }
+
+  /** Replies with the length of the list, and with the time, by which the judge recognizes this execution. */
+  read(connection: Connection, tag: string): string {
+    const reply = `+${this.list.length} ${this.now}`;
+    this.reads.push(this.#run(connection, tag, reply));
+    return `${reply}\r\n`;
+  }
+
+  #run(connection: Connection, tag: string, reply: string): Run {
     const { nodes, network } = this.world;
     const blockedUntil = network.isOpen(client, this.name) ? connection.blockedUntil() : this.now;
     const run: Run = {
@@ -143,10 +157,8 @@ export class RedisNode extends Server {
       wasUnread: this.since === this.now,
       blockedUntil,
     };
-    this.runs.push(run);
     connection.unread.push(run);
-    for (const act of this.afterWrite.splice(0)) this.world.clock.after(0, act);
-    return `${reply}\r\n`;
+    return run;
   }
 
   #isMarkedDown(): boolean {
