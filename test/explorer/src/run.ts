@@ -61,12 +61,12 @@ export class Run {
 
   async execute(): Promise<void> {
     const { world } = this;
-    await world.perform(() => {});
+    await this.#perform(() => {});
     for (let action = this.#next(); action && !this.#isEndless; action = this.#next())
-      await world.perform(action);
+      await this.#perform(action);
     if (this.transcript.calls.some(({ command }) => command.name.endsWith('SUBSCRIBE'))) {
       for (const channel of ['a', 'b'])
-        await world.perform(() => world.master.run(`PUBLISH ${channel} probe`));
+        await this.#perform(() => world.master.run(`PUBLISH ${channel} probe`));
       await this.#drain(0);
     }
     this.transcript.isOver = true;
@@ -74,10 +74,23 @@ export class Run {
 
   /** Ends the client, and runs what it has scheduled, so that nothing of it is left for the next schedule. */
   async close(): Promise<void> {
-    await this.world.perform(() => this.#client.destroy());
+    await this.#perform(() => this.#client.destroy());
     for (let left = maxSteps; clock.immediates.size > 0 && left > 0; left--)
-      await this.world.perform(() => clock.runImmediates());
+      await this.#perform(() => clock.runImmediates());
   }
+
+  /** A step calls the client's timers and listeners, so what it throws would be uncaught in an application. */
+  #perform(action: Action): Promise<void> {
+    return this.world.perform(() => {
+      try {
+        return action();
+      } catch (error) {
+        return this.#recordUncaught(error);
+      }
+    });
+  }
+
+  readonly #recordUncaught = (error: unknown): void => this.transcript.thrown('uncaughtException', error);
 
   get #isEndless(): boolean {
     return this.world.step >= maxSteps || this.world.facts.isResendingForever;
@@ -169,7 +182,8 @@ export class Run {
     if (this.gaps.length === this.#plan.phases.length) facts.faultsEndedAt = clock.now;
     if (typeof act === 'string') return this.#shutDown(act);
     facts.firstFaultAt = Math.min(facts.firstFaultAt, step);
-    return act(this.world);
+    const result = act(this.world);
+    if (result) return result.catch(this.#recordUncaught);
   }
 
   #shutDown(kind: Shutdown): void {
@@ -185,6 +199,6 @@ export class Run {
     const { world } = this;
     const limit = clock.now + durationMs;
     const next = (): Action | undefined => world.actions()[0] ?? world.timer(limit);
-    for (let action = next(); action && !this.#isEndless; action = next()) await world.perform(action);
+    for (let action = next(); action && !this.#isEndless; action = next()) await this.#perform(action);
   }
 }

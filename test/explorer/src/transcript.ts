@@ -90,6 +90,13 @@ export class Transcript {
     if (!this.isOver && text.startsWith('UNKNOWN ')) this.complaints.push(`an unknown error: ${text}`);
   }
 
+  /** Takes an error that would have ended the application's process. `event` is that of the process. */
+  thrown(event: string, error: unknown): void {
+    const text = `${event}: ${(Error.isError(error) && error.stack) || String(error)}`;
+    this.#world.trace?.(`    ${text.split('\n')[0]}`);
+    this.complaints.push(text);
+  }
+
   end(): void {
     this.endedAt ??= { step: this.#world.step, now: clock.now };
   }

@@ -9,8 +9,15 @@ vi.setConfig({ testTimeout: 300_000 });
 
 const main = await bundleProgram('test/explorer/src/main.ts');
 
-async function explore(...args: readonly string[]): Promise<{ code: unknown; output: string }> {
-  const program = new Program(main, args);
+interface Ended {
+  readonly code: unknown;
+  readonly output: string;
+}
+
+const explore = (...args: readonly string[]): Promise<Ended> => run(main, args);
+
+async function run(file: string, args: readonly string[]): Promise<Ended> {
+  const program = new Program(file, args);
   // SIGTERM lets the explorer stop its servers.
   onTestFinished(async () => void (program.child.kill() && (await program.end())));
   return { code: await program.end(), output: program.stdout + program.stderr };
@@ -33,6 +40,21 @@ describe.runIf(isRedis7OrLater)('the explorer', () => {
 
     expect(output).toMatch(/^\d{3,} schedules .*: 0 findings\n$/);
     expect(code).toBe(0);
+  });
+
+  test('reports an exception in a step as a finding, with its replay', async () => {
+    const options = { inFlight: 'harmless', order: 785_034_520 };
+    const scenario = { client: 'ioredis', program: 'GET,RPUSH log #', faults: ['luckyCrash'], options };
+    const flags = ['--plant=invalid-command-changed', '--bail', '--no-shrink'];
+
+    const { code, output } = await run('scripts/run/explore.mjs', [
+      ...flags,
+      '--search',
+      JSON.stringify(scenario),
+    ]);
+
+    expect(output).toMatch(/^FINDING ioredis: uncaughtException: TypeError[^]*^ {2}pnpm explore --replay '/m);
+    expect(code).toBe(1);
   });
 
   test('replays a schedule step by step', async () => {

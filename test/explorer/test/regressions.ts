@@ -110,4 +110,6 @@ export const regressions: readonly Scenario[] = [
   // A busy server refuses to restore the connection.
   scenario('ioredis', 'SELECT 1', 'sudden busy'),
   scenario('stream', 'CLIENT SETNAME me', 'sudden busy'),
+  // A command that lacks its key is resent unchanged.
+  scenario('ioredis', 'GET,RPUSH log #', 'luckyCrash', { inFlight: 'harmless' }),
 ];

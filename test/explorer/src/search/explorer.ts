@@ -8,6 +8,7 @@ import { Random } from '@switchmaster/test-support/random';
 import { Run, type NamedPhase, type Plan } from '../run.ts';
 import type { Servers } from '../servers/servers.ts';
 import { poll } from '../time.ts';
+import type { Transcript } from '../transcript.ts';
 import { faults } from '../world/faults.ts';
 import { World } from '../world/world.ts';
 
@@ -27,13 +28,13 @@ const clients: Record<ClientName, () => Promise<{ create: ClientFactory }>> = {
 export class Explorer {
   readonly #servers: Servers;
   readonly #reference: Reference;
-  #complaints: string[] = [];
+  #transcript: Transcript | undefined;
 
   constructor(servers: Servers) {
     this.#servers = servers;
     this.#reference = new Reference(servers);
     for (const event of ['uncaughtException', 'unhandledRejection'])
-      process.on(event, (error: Error) => this.#complaints.push(`${event}: ${error.stack}`));
+      process.on(event, (error: unknown) => this.#transcript?.thrown(event, error));
   }
 
   async replay(schedule: Schedule, print?: (line: string) => void): Promise<Result> {
@@ -83,7 +84,7 @@ export class Explorer {
   ): Promise<Result> {
     const world = new World(this.#servers, scenario.options, 'master', print);
     const run = new Run(world, create, plan);
-    this.#complaints = run.transcript.complaints;
+    this.#transcript = run.transcript;
     await run.execute();
     const outcome = new Outcome(scenario, world, run.transcript, run.isComplete);
     await run.close();
