@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createResolver, type Resolver } from '@switchmaster/core';
+import { createResolver, type Resolver, retryInDoubt } from '@switchmaster/core';
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
@@ -108,6 +108,32 @@ describe.each(libraries)('%s: a write in doubt', (_, client) => {
     await eventually(() => expect(redis.commandQueue).toHaveLength(1));
     redis.stream.destroy();
     expect(await replies).toMatchObject([[null, 1], [{ code: 'IN_DOUBT' }]]);
+  });
+
+  test('in a pipeline is retried by retryInDoubt()', async () => {
+    const redis = created();
+    const write = (): Promise<unknown> => redis.pipeline().get('a').sadd('set', 'a').exec();
+    const [results] = await loseReplies(redis, () => [retryInDoubt(write)]);
+    expect(results).toEqual([
+      [null, null],
+      [null, 0],
+    ]);
+  });
+
+  test("leaves a command that lacks arguments unchanged, so it gets the server's error", async () => {
+    const redis = created();
+    const wrongNumber: unknown = expect.stringContaining('ERR wrong number of arguments');
+    const send = (): Promise<unknown>[] => [redis.call('setex'), redis.call('get'), redis.incr('n')];
+    expect(await loseReplies(redis, send)).toEqual([wrongNumber, wrongNumber, 'IN_DOUBT']);
+  });
+
+  test('gets its error if its number of keys is far too large', async () => {
+    const redis = created();
+    const send = (): Promise<unknown>[] => [
+      redis.eval('return 1', Date.now()),
+      redis.call('zmpop', Date.now(), 'a', 'MIN'),
+    ];
+    expect(await loseReplies(redis, send)).toEqual(['IN_DOUBT', 'IN_DOUBT']);
   });
 
   test('is not seen by the resend of an earlier read', async () => {

@@ -25,3 +25,27 @@ test.each([
   await expect(retryInDoubt(write)).rejects.toBe(error);
   expect(write).toHaveBeenCalledTimes(attempts);
 });
+
+const wrongType = new Error('WRONGTYPE Operation against a key holding the wrong kind of value');
+
+test('a pipeline in the results of Promise.all() is repeated', async () => {
+  const write = vi
+    .fn<() => Promise<unknown>>()
+    .mockResolvedValueOnce([1, [[wrongType], [inDoubt]]])
+    .mockResolvedValue('OK');
+  expect(await retryInDoubt(write)).toBe('OK');
+});
+
+const circular: unknown[] = [];
+circular.push(circular);
+
+test.each<[string, unknown]>([
+  ["a server's error", [[wrongType], [null, 'OK']]],
+  ['values that look like the error', ['IN_DOUBT', [{ code: 'IN_DOUBT', message: 'IN_DOUBT' }]]],
+  ['an aborted transaction', null],
+  ['an array that contains itself', circular],
+])('a result with %s is returned', async (_, result) => {
+  const write = vi.fn<() => Promise<unknown>>().mockResolvedValue(result);
+  expect(await retryInDoubt(write)).toBe(result);
+  expect(write).toHaveBeenCalledOnce();
+});
