@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { optionsFromEnv } from '@switchmaster/core';
 import { expect, it } from 'vitest';
 import { healthySnapshot, nodes } from '../../../test/healthy-snapshot.ts';
 import { optionsFor } from '../../../test/doctor-support.ts';
@@ -45,7 +46,7 @@ it('uses the same user, TLS and address mapping, and prints no password', () => 
   const snapshot = healthySnapshot(nodes({ '10.0.0.1': { sentinelUsers: ['app'] } }));
   const mapped = lines(commands, { node, mapAddress }, {}, snapshot);
   expect(mapped.slice(1, -1)).toEqual([
-    `REDISCLI_AUTH="$SWITCHMASTER_NODE_PASSWORD" redis-cli -h localhost -p 7001 --user app --tls SENTINEL SET 'it'\\''s' auth-pass "$SWITCHMASTER_NODE_PASSWORD"`,
+    `REDISCLI_AUTH="$ADMIN_NODE_PASSWORD" redis-cli -h localhost -p 7001 --user app --tls SENTINEL SET 'it'\\''s' auth-pass "$ADMIN_NODE_PASSWORD"`,
   ]);
   const ping = lines(runAt(at('a'), ['PING']), { node: { password: 'secret' } }, { REDISCLI_AUTH: 'secret' });
   expect(ping.slice(1, -1)).toEqual(['redis-cli -h a -p 6379 PING']);
@@ -75,7 +76,7 @@ it.each<[string, object, Record<string, string>, string]>([
     { REDISCLI_AUTH: 'secret' },
     'REMOVE\nauth-pass secret\n',
   ],
-  ['runs nothing if the variable is not set', password, {}, 'Set SWITCHMASTER_NODE_PASSWORD first.\n'],
+  ['runs nothing if the variable is not set', password, {}, 'Set ADMIN_NODE_PASSWORD first.\n'],
   [
     "does not give the sentinels another user's password",
     { ...password, username: 'doctor' },
@@ -88,4 +89,15 @@ it.each<[string, object, Record<string, string>, string]>([
   const fakeCli = 'redis-cli() { shift 4; echo "$@"; }';
   const shell = { env: { PATH: process.env['PATH'], ...env }, encoding: 'utf8' } as const;
   expect(execFileSync('bash', ['--norc', '-c', [fakeCli, ...script].join('\n')], shell)).toBe(output);
+});
+
+it('asks for passwords from a file in variables that change nothing for an application', () => {
+  const servers = [...at('10.0.0.1'), { address: { host: '10.0.1.1', port: 26_379 } }];
+  const [check = ''] = lines(runAt(servers, ['PING']), { node: password, sentinel: password });
+  const names = /Set (.*) first/.exec(check)?.[1]?.split(' and ') ?? [];
+  expect(names).toHaveLength(2);
+
+  const application = { REDIS_SENTINELS: 's1', REDIS_SENTINEL_NAME: 'mymaster', REDIS_PASSWORD: 'app' };
+  const exported = Object.fromEntries(names.map((name) => [name, 'secret']));
+  expect(optionsFromEnv({ ...application, ...exported })).toEqual(optionsFromEnv(application));
 });

@@ -90,9 +90,12 @@ function authPassVariable(context: ShellContext): string {
   return password === undefined ? 'SENTINEL_AUTH_PASS' : passwordVariable('node', password, context);
 }
 
-/** Prefers the variable that the password came from. */
+/**
+ * Prefers the variable that the password came from. Otherwise the name is one that no application reads, because one that
+ * starts from the same shell would log in with the administrator's password.
+ */
 function passwordVariable(kind: ServerKind, password: string, { env }: ShellContext): string {
   const own = `SWITCHMASTER_${kind.toUpperCase()}_PASSWORD`;
   const names = ['REDISCLI_AUTH', own, kind === 'node' ? 'REDIS_PASSWORD' : 'REDIS_SENTINEL_PASSWORD'];
-  return names.find((name) => env[name] === password) ?? own;
+  return names.find((name) => env[name] === password) ?? `ADMIN_${kind.toUpperCase()}_PASSWORD`;
 }
