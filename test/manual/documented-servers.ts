@@ -68,9 +68,11 @@ export async function startDocumentedServers(): Promise<DocumentedServers> {
   const [common = '', replica = '', sentinel = ''] = blocksOf(page, '').map(localize);
 
   const start = async (config: string, port = 0, flags: readonly string[] = []): Promise<Server> => {
-    const cwd = join(folder, String(port));
-    await mkdir(cwd);
-    await writeFile(join(cwd, 'server.conf'), common + config.replace(/^tls-port .*/m, `tls-port ${port}`));
+    const dir = join(folder, String(port));
+    const file = join(dir, 'server.conf');
+    await mkdir(dir);
+    const own = config.replace(/^tls-port .*/m, `tls-port ${port}`).replace(/^dir .*/m, `dir "${dir}"`);
+    await writeFile(file, common + own);
     const login = { host: 'localhost', port, ca, password: /^requirepass (.*)/m.exec(config)?.[1] };
     const command: Server['command'] = async (...args) => {
       using client = await connectRedis(login);
@@ -79,10 +81,10 @@ export async function startDocumentedServers(): Promise<DocumentedServers> {
     const restart = async (): Promise<void> => {
       server.process.kill('SIGTERM');
       await once(server.process, 'exit');
-      server.process = spawnServer(cwd, flags);
+      server.process = spawnServer(file, flags);
       await eventually(() => command('PING'), { timeoutMs: 30_000 });
     };
-    const server = { host: login.host, port, command, restart, process: spawnServer(cwd, flags) };
+    const server = { host: login.host, port, command, restart, process: spawnServer(file, flags) };
     return server;
   };
   const configs = [replica.replace(/^replicaof .*/m, ''), replica, replica];
@@ -121,8 +123,10 @@ export async function untilReplicated(master: Server, replicas: number): Promise
   await eventually(check, { timeoutMs: 60_000, intervalMs: 200 });
 }
 
-function spawnServer(cwd: string, flags: readonly string[]): ChildProcess {
-  const server = spawn(serverBinary(), ['server.conf', ...flags], { cwd, stdio: 'ignore' });
+/** As under systemd, the server cannot write to its working directory. Not even root can create a file in this one. */
+function spawnServer(file: string, flags: readonly string[]): ChildProcess {
+  const cwd = process.platform === 'linux' ? '/proc' : '/';
+  const server = spawn(serverBinary(), [file, ...flags], { cwd, stdio: 'ignore' });
   const exited = once(server, 'exit');
   onTestFinished(async () => {
     server.kill('SIGKILL');

@@ -37,6 +37,7 @@ function configure({ host, master, nodePort, sentinelPort, folder }: Placement):
     text
       .replaceAll(/\b2?6379\b/g, (port) => String(port === '6379' ? nodePort : sentinelPort))
       .replace(/^bind .*/m, `bind ${host.ip}`)
+      .replace(/^dir .*/m, 'dir .')
       .replaceAll(/\bs1\b/g, master.name)
       .replaceAll(/\bs2\b/g, host.name)
       .replaceAll('/tls/redis.', '/tls/tls.')
