@@ -79,6 +79,22 @@ describe.each(libraries)('with %s', (library) => {
     150_000,
   );
 
+  test('accepted orders are shipped while no replica confirms writes', async () => {
+    const cluster = await startServers(withoutFailover);
+    const firstJob = Promise.withResolvers<void>();
+    const run = vi.spyOn(OrdersProcessor.prototype, 'process').mockReturnValue(firstJob.promise);
+    onTestFinished(() => run.mockRestore());
+    const { app } = await startService(library);
+    for (const id of [1, 2, 3]) await app.get(OrdersService).place({ id, item: 'tea' });
+    await until(() => run.mock.calls.length > 0);
+
+    await stopReplicas(cluster);
+    firstJob.resolve();
+    const completed = async () => (await cluster.master()).command('ZCARD', 'bull:orders:completed');
+    await eventually(async () => expect(await completed()).toBe(3), { timeoutMs: 20_000 });
+    expect(run).toHaveBeenCalledTimes(3);
+  });
+
   test('the limiter starts a count of its own while Redis cannot count, fires no alert, and keeps its count', async () => {
     const cluster = await startServers({ ...withoutFailover, replicas: 2 });
     const service = await startService(library);

@@ -1,4 +1,5 @@
 import { type ThrottlerStorage, ThrottlerStorageService } from '@nestjs/throttler';
+import { SubscribeMessage, WebSocketGateway } from '@nestjs/websockets';
 import { SwitchmasterError } from '@switchmaster/core';
 import { eventually, until } from '@switchmaster/testing';
 import { io } from 'socket.io-client';
@@ -12,6 +13,14 @@ import { libraries, startService } from './service.js';
 
 /** These tests inject no crash, so a busy machine must not look like one. */
 const servers = { sentinels: 1, downAfterMs: 30_000 };
+
+@WebSocketGateway()
+class GreetingGateway {
+  @SubscribeMessage('greet')
+  greet(): string {
+    return 'hello';
+  }
+}
 
 describe.each(libraries)('with %s', (library) => {
   test('the cache, the queue, the probe and the metrics work across a planned failover', async () => {
@@ -174,6 +183,16 @@ describe.each(libraries)('with %s', (library) => {
     const retryAfter = Number((await second.get('/prices/tea')).headers.get('Retry-After'));
     expect(retryAfter).toSatisfy((seconds: number) => seconds > 0 && seconds <= 60);
     for (let i = 0; i <= 100; i++) expect((await first.get('/metrics')).status).toBe(200);
+  });
+
+  test("the rate limit does not apply to socket.io's messages, with or without a payload", async () => {
+    await startServers(servers);
+    const service = await startService(library, [GreetingGateway]);
+    const socket = io(service.url, { transports: ['websocket'], ackTimeout: 20_000 });
+    onTestFinished(() => void socket.close());
+
+    expect(await socket.emitWithAck('greet')).toBe('hello');
+    for (let i = 0; i <= 100; i++) expect(await socket.emitWithAck('greet', { name: 'Ada' })).toBe('hello');
   });
 
   test('socket.io delivers events between instances, also after a crash', async () => {

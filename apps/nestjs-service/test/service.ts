@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { getQueueToken } from '@nestjs/bullmq';
-import type { INestApplication } from '@nestjs/common';
+import type { INestApplication, Provider } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { register } from '@prometheus-io/client';
 import type { Queue } from 'bullmq';
@@ -24,14 +24,14 @@ export interface Service {
 }
 
 /** Starts an instance of the service, which closes when the test ends. */
-export async function startService(library: string): Promise<Service> {
+export async function startService(library: string, providers: Provider[] = []): Promise<Service> {
   // The cache prints a warning in each outage.
   const warnings = vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => warnings.mockRestore());
 
   const logError = vi.fn<(error: unknown) => void>();
   const wiring = (await import(`../src/redis/${library}.module.ts`)) as { RedisModule: typeof RedisModule };
-  const module = await Test.createTestingModule({ imports: [AppModule] })
+  const module = await Test.createTestingModule({ imports: [AppModule], providers })
     .overrideModule(RedisModule)
     .useModule(wiring.RedisModule)
     .setLogger({ log() {}, warn() {}, error: logError })

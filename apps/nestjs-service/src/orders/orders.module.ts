@@ -16,7 +16,7 @@ import { OrdersService } from './orders.service.js';
         name: 'orders',
         connection: client,
         defaultJobOptions: {
-          // In a crash, a worker's write can get IN_DOUBT. Without `attempts`, even a finished job then fails.
+          // Without `attempts`, a finished job ends as failed if Redis refuses its completion.
           attempts: 5,
           backoff: { type: 'exponential', delay: 2000 },
           // BullMQ ignores a repeated job ID only while it stores the job.

@@ -27,7 +27,8 @@ const connection = SwitchmasterModule.forRootAsync({
 
 const clients = SwitchmasterModule.forFeature({
   // BullMQ's worker and socket.io expect clients that resend their commands, and have no timeout.
-  resending: ioredis({ durable: true, maxRetriesPerRequest: null }),
+  // With `durable`, the worker would fail jobs without running them while no replica confirms writes.
+  resending: ioredis({ maxRetriesPerRequest: null }),
   subscriber: ioredis({ maxRetriesPerRequest: null }),
   // The store has its own timeouts, and its client must not resend a write that it has given up on.
   cache: ioredis({ autoResendUnfulfilledCommands: false }),
@@ -73,6 +74,8 @@ function scriptRunner(client: Redis): RunScript {
       inject: [getRedisToken('limiter')],
       useFactory: (client: Redis) => ({
         throttlers: [{ ttl: 60_000, limit: 100 }],
+        // The global guard also gets socket.io's messages, but it can only handle HTTP requests.
+        skipIf: (context) => context.getType() !== 'http',
         // In an outage, or when this process is overloaded, a call times out. The process then counts by itself.
         storage: new RateLimitStorage(scriptRunner(client), new ThrottlerStorageService()),
       }),

@@ -31,7 +31,8 @@ const connection = SwitchmasterModule.forRootAsync({
 
 const clients = SwitchmasterModule.forFeature({
   // BullMQ's worker and socket.io expect clients that resend their commands, and have no timeout.
-  resending: nodeRedis({ durable: true, repeat: true, commandOptions: { timeout: 0 } }),
+  // With `durable`, the worker would fail jobs without running them while no replica confirms writes.
+  resending: nodeRedis({ repeat: true, commandOptions: { timeout: 0 } }),
   subscriber: nodeRedis({ repeat: true, commandOptions: { timeout: 0 } }),
   // The store has its own timeouts, and its client must not resend a write that it has given up on.
   cache: nodeRedis(),
@@ -77,6 +78,8 @@ function scriptRunner(client: Redis): RunScript {
       inject: [getRedisToken('limiter')],
       useFactory: (client: Redis) => ({
         throttlers: [{ ttl: 60_000, limit: 100 }],
+        // The global guard also gets socket.io's messages, but it can only handle HTTP requests.
+        skipIf: (context) => context.getType() !== 'http',
         // In an outage, or when this process is overloaded, a call times out. The process then counts by itself.
         storage: new RateLimitStorage(scriptRunner(client), new ThrottlerStorageService()),
       }),
