@@ -1,10 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { isSwitchmasterError } from '@switchmaster/core';
 import { joinFiles, runExample } from '@switchmaster/test-support/readme';
-import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
+import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import type { Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { libraries, type Library, loadRecipe } from './recipes.ts';
 
 /** Starts the producer and the worker of recipes.md, without their logging. */
 async function startRecipe({ sentinels }: Cluster): Promise<Queue> {
@@ -22,16 +23,25 @@ async function startRecipe({ sentinels }: Cluster): Promise<Queue> {
   return queue;
 }
 
+/** With a wrong password, the replicas cannot reconnect. Returns a function that lets them. */
+async function cutOffReplicas(cluster: Cluster, master: ClusterNode): Promise<() => Promise<void>> {
+  const replicas = await cluster.replicas();
+  const setPassword = async (password: string): Promise<void> => {
+    for (const replica of replicas) await replica.command('CONFIG', 'SET', 'masterauth', password);
+  };
+  await setPassword('wrong');
+  await master.command('CLIENT', 'KILL', 'TYPE', 'replica');
+  return () => setPassword('');
+}
+
 /** Kills the master when it has a job that no replica has. */
 async function crashDuring(cluster: Cluster, jobId: string, add: () => Promise<unknown>): Promise<void> {
-  const [master, replicas] = [await cluster.master(), await cluster.replicas()];
-  // With a wrong password, the replicas cannot reconnect.
-  for (const replica of replicas) await replica.command('CONFIG', 'SET', 'masterauth', 'wrong');
-  await master.command('CLIENT', 'KILL', 'TYPE', 'replica');
+  const master = await cluster.master();
+  const reconnect = await cutOffReplicas(cluster, master);
   const crash = async (): Promise<void> => {
     await eventually(async () => expect(await master.command('EXISTS', `bull:letters:${jobId}`)).toBe(1));
     await cluster.kill(master);
-    for (const replica of replicas) await replica.command('CONFIG', 'SET', 'masterauth', '');
+    await reconnect();
     await cluster.masterAfter(master);
   };
   await Promise.all([add(), crash()]);
@@ -80,3 +90,62 @@ test('the queue recipe rejects no job while a replica restarts, and loses none i
 
   expect(await queue.getCompletedCount()).toBe(121);
 }, 120_000);
+
+interface Recipe {
+  readonly sendLetter: (to: string, id: string) => Promise<unknown>;
+  readonly worker: Worker;
+}
+
+const letters = ['a', 'b', 'c', 'd'];
+const lines = letters.map((letter) => `to ${letter}`);
+const wait = { timeoutMs: 40_000, intervalMs: 100 };
+
+/** Adds the letters, and starts the worker once no replica receives its writes. Each job passes its line to `run`. */
+async function workWithoutReplicas(
+  library: Library,
+  run: (line: string) => unknown,
+): Promise<{ cluster: Cluster; master: ClusterNode; reconnect: () => Promise<void> }> {
+  const cluster = await startCluster({ replicas: 2, sentinels: 1, downAfterMs: 3000 });
+  onTestFinished(() => cluster.stop());
+  const master = await cluster.master();
+  const edit = (code: string): string =>
+    `${code.replace('connection: resending', '$&, autorun: false')}\nexport { worker };`;
+  const { sendLetter, worker } = (await loadRecipe(cluster, library, 'queue', edit)) as Recipe;
+  vi.spyOn(console, 'log').mockImplementation(run);
+  onTestFinished(() => worker.close(true));
+  for (const letter of letters) await sendLetter(letter, letter);
+  const reconnect = await cutOffReplicas(cluster, master);
+  void worker.run();
+  return { cluster, master, reconnect };
+}
+
+async function untilCompleted(master: ClusterNode): Promise<void> {
+  const count = (): Promise<unknown> => master.command('ZCARD', 'bull:letters:completed');
+  await eventually(async () => expect(await count()).toBe(letters.length), wait);
+}
+
+describe.each(libraries)("with %s, the recipe's worker", { timeout: 120_000 }, (library) => {
+  test('runs each acknowledged job once while no replica confirms writes', async () => {
+    const started: string[] = [];
+    const { master } = await workWithoutReplicas(library, (line) => started.push(line));
+
+    await untilCompleted(master);
+    expect(started).toEqual(lines);
+  });
+
+  test('runs the jobs again whose progress a crash has lost, and fails none', async () => {
+    // The third job is running at the crash, and the fourth is waiting.
+    const crash = Promise.withResolvers<void>();
+    const started: string[] = [];
+    const run = (line: string): unknown => started.push(line) === 3 && crash.promise;
+    const { cluster, master, reconnect } = await workWithoutReplicas(library, run);
+    await eventually(() => expect(started).toHaveLength(3), wait);
+
+    await cluster.kill(master);
+    crash.resolve();
+    await reconnect();
+
+    await untilCompleted(await cluster.masterAfter(master));
+    expect(started).toEqual([...lines.slice(0, 3), ...lines]);
+  });
+});

@@ -154,9 +154,26 @@ describe.each(libraries)('with %s', (library: Library) => {
       const [record = ''] = await keys('*upload');
       expect(await master.command('TTL', record)).toBeCloseTo(86_400, -2);
     });
+
+    test('keeps the record of a generated ID for minutes, which outlasts its retries', async () => {
+      const { add } = await load('counter');
+      for (const id of [undefined, null, '']) await add('visits', 1, id);
+      const ttls = await Promise.all((await keys('op:*')).map((record) => master.command('TTL', record)));
+      // Five attempts with the README's timeout take 200 s.
+      const isShort: unknown = expect.toSatisfy((seconds: number) => seconds > 200 && seconds <= 300);
+      expect(ttls).toEqual([isShort, isShort, isShort]);
+    });
   });
 
   describe('sessions and codes', () => {
+    test("a session is found and ended with a client's keyPrefix", async () => {
+      const { logIn, userOf, logOut } = await load('sessions', (code) =>
+        code.replace('durable: true', "durable: true, keyPrefix: 'app:'"),
+      );
+      const id = await logIn('ada');
+      expect([await userOf(id), await logOut(id), await keys('*')]).toEqual(['ada', 1, []]);
+    });
+
     test('a code logs in only its own user, once, also if it was saved as a number', async () => {
       const { saveCode, useCode } = await load('sessions');
       await saveCode('ada:x', '123456');

@@ -10,7 +10,7 @@ import { EmailsService } from './emails.service.ts';
   imports: [
     BullModule.forRootAsync({
       // A separate client, because BullMQ's workers require `maxRetriesPerRequest: null`.
-      // In production, add `durable: true`, or a crash or a partition can lose jobs.
+      // A crash can lose jobs. In production, add them with another client, which has `durable: true`.
       imports: [SwitchmasterModule.forFeature({ bullmq: ioredis({ maxRetriesPerRequest: null }) })],
       inject: [getRedisToken({ client: 'bullmq' })],
       useFactory: (connection: Redis) => ({ connection }),
