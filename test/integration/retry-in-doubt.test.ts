@@ -49,8 +49,9 @@ function nodeRedis(method: 'exec' | 'execAsPipeline'): Connect {
 
 function glide(isAtomic: boolean, raiseOnError: boolean): Connect {
   return async (options) => {
-    const client = await createGlideClient(deployment(), { ...options, requestTimeout: 30_000 });
+    const client = createGlideClient(deployment(), { ...options, requestTimeout: 30_000 });
     onTestFinished(() => client.close());
+    await client.ping();
     return () => client.exec(new Batch(isAtomic).get('other').sadd('set', ['a']), raiseOnError);
   };
 }
