@@ -78,13 +78,13 @@ it.each<[string, () => string[], Record<string, string>, Record<string, string>]
     'a URL',
     () => ['--url', url(), ...certificates('sentinel-')],
     {},
-    { ...passwords, SWITCHMASTER_SENTINEL_PASSWORD: 'node-secret' },
+    { ADMIN_NODE_PASSWORD: 'node-secret', ADMIN_SENTINEL_PASSWORD: 'node-secret' },
   ],
   [
     "a URL with the sentinels' credentials",
     () => ['--url', url('?sentinelUsername=watcher&sentinelPassword=sentinel-secret'), ...certificates('')],
     {},
-    passwords,
+    { ADMIN_NODE_PASSWORD: 'node-secret', ADMIN_SENTINEL_PASSWORD: 'sentinel-secret' },
   ],
 ])(
   'the printed commands run with TLS, client certificates and ACL users from %s',
