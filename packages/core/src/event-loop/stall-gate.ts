@@ -1,4 +1,5 @@
 import { now } from '../clock.ts';
+import { isNode } from '../runtime.ts';
 import { afterNextPoll, isLagging, mustWait } from './event-loop-lag.ts';
 
 /** If the event loop is still slow after a wait, the client may write for this long before it waits again. */
@@ -27,7 +28,8 @@ export class StallGate {
   /** Whether the client must wait. If so, `resume` will be called. `isExempt` is called only after a stall. */
   blocks(isExempt?: () => boolean): boolean {
     if (this.#isWaiting) return true;
-    if (!isLagging() || isExempt?.()) {
+    // Deno delivers socket data so late after a stall that the reply check can miss an event. Only the wait prevents that.
+    if (!isLagging() || (isNode && isExempt?.())) {
       this.#hasWaited = false;
       return false;
     }
