@@ -26,7 +26,7 @@ const libraries: Record<string, (resolver: Resolver, retries: boolean) => Client
 
 interface Setup {
   readonly client: Client;
-  /** What each call of `resolver.connect()` has passed as `client`. */
+  /** What each call of `resolver.connect()` has passed as `retrying`. */
   readonly signals: () => (AbortSignal | undefined)[];
   readonly connect: () => Promise<Client>;
   readonly reset: () => Promise<unknown>;
@@ -48,7 +48,7 @@ describe.each(Object.entries(libraries))('with %s', (_, create) => {
     };
     return {
       client: await connect(),
-      signals: () => calls.map(([options]) => options?.client),
+      signals: () => calls.map(([options]) => options?.retrying),
       connect,
       reset: () => master.command('CLIENT', 'KILL', 'TYPE', 'normal'),
     };

@@ -34,8 +34,8 @@ export interface FollowingConnectionOptions {
   readonly anonymous?: boolean | undefined;
   /** See {@link ConnectOptions.readOnly}. */
   readonly readOnly?: boolean | undefined;
-  /** @internal See `ConnectOptions.client`. */
-  readonly client?: AbortSignal | undefined;
+  /** @internal See `ConnectOptions.retrying`. */
+  readonly retrying?: AbortSignal | undefined;
 }
 
 /** How often a reader checks for a better node, in addition to every topology change. */
@@ -65,7 +65,7 @@ export class FollowingConnection {
   readonly #owner: ConnectionOwner;
   readonly #anonymous: boolean | undefined;
   readonly #readOnly: boolean | undefined;
-  readonly #client: AbortSignal | undefined;
+  readonly #retrying: AbortSignal | undefined;
   readonly #follower: ConnectionFollower;
   readonly #replicas: PreferredReplicas;
   /** Dropped after the dial to save memory, because a process may have many connections. */
@@ -82,7 +82,7 @@ export class FollowingConnection {
     this.#owner = owner;
     this.#anonymous = options.anonymous;
     this.#readOnly = options.readOnly;
-    this.#client = options.client;
+    this.#retrying = options.retrying;
     this.#follower = new ConnectionFollower(owner);
     this.#replicas = new PreferredReplicas(resolver, prefer);
     this.#unfollow = this.#follow();
@@ -162,7 +162,7 @@ export class FollowingConnection {
       prefer: this.#replicas.prefer,
       anonymous: this.#anonymous,
       readOnly: this.#readOnly,
-      client: this.#client,
+      retrying: this.#retrying,
     };
     const onRetry = (error: SwitchmasterError): void => this.#owner.onRetry?.(error);
     return await this.#resolver.connect({ ...options, signal, attempt, onRetry });

@@ -23,7 +23,7 @@ import type { MasterWaiters } from './master-waiters.ts';
 import type { ConnectOptions } from './types.ts';
 import { isWritable } from './writable-master.ts';
 
-type Request = DialRequest & Pick<ConnectOptions, 'client'>;
+type Request = DialRequest & Pick<ConnectOptions, 'retrying'>;
 
 /** Opens the sockets of one resolver's clients, and closes those that become stale. */
 export class ClientConnector {
@@ -44,7 +44,11 @@ export class ClientConnector {
     const { credentials } = this.#options.node;
     if (request.attempt && credentials instanceof ProviderCredentials)
       await this.#prefetch(credentials, signal);
-    return connect(this.#dialContext(readOnly, request.role === 'replica', request.client), request, signal);
+    return connect(
+      this.#dialContext(readOnly, request.role === 'replica', request.retrying),
+      request,
+      signal,
+    );
   }
 
   /** Opens one connection to the next master for each socket to the current one. */
@@ -69,7 +73,7 @@ export class ClientConnector {
   }
 
   /** Created for each `connect()` call. Keeping these closures would cost memory in every client's resolver. */
-  #dialContext(readOnly: boolean, isReader: boolean, client?: AbortSignal): DialContext {
+  #dialContext(readOnly: boolean, isReader: boolean, retrying?: AbortSignal): DialContext {
     const [monitor, waiters, { name }] = [this.#monitor, this.#waiters, this.#options];
     const forReads = (): NodeAddress | undefined => (readOnly ? readOnlyMaster(monitor.topology) : undefined);
     const usableMaster = (): NodeAddress | undefined => waiters.writableMaster() ?? forReads();
@@ -93,7 +97,7 @@ export class ClientConnector {
       wait: (check, signal) => waiters.wait(check, signal),
       readCandidates: () => readCandidates(monitor.topology),
       fitnessOf: ({ address, role }) => fitnessOf(monitor.topology, address, role),
-      endpoint: (address) => this.#endpoint(address, client),
+      endpoint: (address) => this.#endpoint(address, retrying),
       discardAttempts: (address) => this.discardAttempts(address),
       takeSpare: async (address, signal) => await this.#spares?.take(address, signal),
       trackSocket: (socket, { peer, runId }) => {
@@ -111,11 +115,11 @@ export class ClientConnector {
     };
   }
 
-  #endpoint(address: NodeAddress, client: AbortSignal | undefined): NodeEndpoint {
+  #endpoint(address: NodeAddress, retrying: AbortSignal | undefined): NodeEndpoint {
     const endpoint = this.#monitor.nodes.endpoint(address, this.#options);
     if (!endpoint.tls) return endpoint;
     this.#slowConnections ??= new SlowConnections(this.#waiters.closing);
-    return { ...endpoint, slowConnections: this.#slowConnections, client };
+    return { ...endpoint, slowConnections: this.#slowConnections, retrying };
   }
 
   /** A client's connect timeout does not include the time that its credentials provider takes. */

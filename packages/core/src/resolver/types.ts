@@ -44,7 +44,7 @@ export interface ConnectOptions extends MasterOptions {
    * @internal The same signal for each call of one client or pool, aborted when it stops retrying. Until then, a call can
    * continue on the slow connection that an earlier one has left. Default: each call is another client.
    */
-  readonly client?: AbortSignal | undefined;
+  readonly retrying?: AbortSignal | undefined;
 }
 
 /** Tracks the current master for one name, and notifies its followers when to hold, move and release traffic. */

@@ -9,7 +9,7 @@ import type { Handshake } from './handshake.ts';
 export interface Attempt {
   readonly endpoint: Endpoint & {
     readonly checksLastAttempt?: boolean;
-    readonly client?: AbortSignal | undefined;
+    readonly retrying?: AbortSignal | undefined;
   };
   readonly credentials: StaticCredentials;
   readonly signal: AbortSignal;
@@ -20,7 +20,7 @@ export function factsOf(connection: Handshake | RespSocket, { endpoint, signal }
     stage: stageOf(connection),
     sendsProbes: !(connection instanceof RespSocket || connection.isDone || connection.response),
     caller: callerOf(signal),
-    clientRetries: endpoint.client?.aborted === false,
+    clientRetries: endpoint.retrying?.aborted === false,
     isMonitor: endpoint.checksLastAttempt === true,
     mayBeBalanced: endpoint.mayBeBalanced?.() === true,
   };
@@ -29,7 +29,8 @@ export function factsOf(connection: Handshake | RespSocket, { endpoint, signal }
 export function compareAttempts(earlier: Attempt, next: Attempt): NextAttempt {
   return {
     isSameCaller: earlier.signal === next.signal,
-    isSameClient: next.endpoint.client !== undefined && next.endpoint.client === earlier.endpoint.client,
+    isSameClient:
+      next.endpoint.retrying !== undefined && next.endpoint.retrying === earlier.endpoint.retrying,
     login: compareLogins(earlier.credentials, next.credentials),
   };
 }

@@ -11,7 +11,7 @@ export interface Facts {
   readonly sendsProbes: boolean;
   /** A caller that `gave-up` has stopped waiting, but another one may follow. */
   readonly caller: 'retries' | 'gave-up' | 'cancelled';
-  /** Whether the caller's client is known to make another call. See `RetriedEndpoint.client`. */
+  /** Whether the caller's client is known to make another call. See `RetriedEndpoint.retrying`. */
   readonly clientRetries: boolean;
   /** See `RetriedEndpoint.checksLastAttempt`. */
   readonly isMonitor: boolean;

@@ -44,8 +44,8 @@ export interface RetriedEndpoint extends Endpoint {
   readonly slowConnections?: SlowConnections | undefined;
   /** Whether the caller checks for a dead connection in each attempt whose timeout closes the socket. */
   readonly checksLastAttempt?: boolean;
-  /** See `ConnectOptions.client`. */
-  readonly client?: AbortSignal | undefined;
+  /** See `ConnectOptions.retrying`. */
+  readonly retrying?: AbortSignal | undefined;
 }
 
 interface Entry {
@@ -127,11 +127,11 @@ export class SlowConnections {
     const cancelTimer = after(forMs, () => giveUp(entry, 'limit'));
     const remove = (): void => {
       cancelTimer();
-      for (const one of [signal, endpoint.client]) one?.removeEventListener('abort', onAbort);
+      for (const one of [signal, endpoint.retrying]) one?.removeEventListener('abort', onAbort);
       this.#entries.delete(entry);
     };
     const entry: Entry = { key: addressKey(endpoint.address), attempt, connection, remove };
-    for (const one of [signal, endpoint.client]) one?.addEventListener('abort', onAbort);
+    for (const one of [signal, endpoint.retrying]) one?.addEventListener('abort', onAbort);
     this.#entries.add(entry);
     logKeep(connection, endpoint, forMs);
   }

@@ -14,7 +14,7 @@ export const short = 50;
 /** For steps that must succeed, also on a busy machine. */
 const long = 20_000;
 
-/** For `RetriedEndpoint.client`. */
+/** For `RetriedEndpoint.retrying`. */
 export const newClient = (): AbortSignal => new AbortController().signal;
 
 export type Open = (changes?: Partial<RetriedEndpoint>, signal?: AbortSignal) => Promise<RespConnection>;

@@ -258,11 +258,11 @@ describe('behind a load balancer', () => {
     open: Open,
     relay: StallingRelay,
     signal?: AbortSignal,
-    client?: AbortSignal,
+    retrying?: AbortSignal,
   ): Promise<RespConnection> {
     const { handshakes } = relay;
     relay.isStalled = true;
-    const opening = open({ ...patient, client }, signal);
+    const opening = open({ ...patient, retrying }, signal);
     await until(() => relay.handshakes > handshakes);
     await setTimeout(patient.commandTimeoutMs / 2 + short);
     relay.resume();
@@ -290,14 +290,14 @@ describe('behind a load balancer', () => {
     const request = (await afterSlowHandshake(open, relay, caller.signal, client)).request('ROLE');
     caller.abort(new DOMException('The timeout expired.', 'TimeoutError'));
     await expect(request).rejects.toMatchObject({ code: 'CLOSED' });
-    const next = await open({ ...balanced, client: isSame ? client : newClient() });
+    const next = await open({ ...balanced, retrying: isSame ? client : newClient() });
     node.resume();
     expect([await next.request('PING'), relay.handshakes]).toEqual(['PONG', handshakes]);
   });
 
   it('a handshake that completes between two attempts of a client serves the second', async () => {
     const { open, relay, node } = await start({ isStalled: true });
-    const named = { ...balanced, client: newClient() };
+    const named = { ...balanced, retrying: newClient() };
     await expect(open(named, AbortSignal.timeout(short))).rejects.toThrow('cancelled');
     await until(() => relay.handshakes === 1);
     relay.resume();
@@ -309,7 +309,7 @@ describe('behind a load balancer', () => {
   it('the connection that a client has given up is closed when that client stops retrying', async () => {
     const { open, relay, node } = await start({ isStalled: true, limitMs: 600_000 });
     const client = new AbortController();
-    await expect(open({ ...balanced, client: client.signal }, AbortSignal.timeout(short))).rejects.toThrow(
+    await expect(open({ ...balanced, retrying: client.signal }, AbortSignal.timeout(short))).rejects.toThrow(
       'cancelled',
     );
     relay.resume();

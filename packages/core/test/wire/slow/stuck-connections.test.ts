@@ -24,7 +24,7 @@ assertNoLeaks();
 const host = '127.0.0.1';
 const tls = { ca: certificate.ca };
 const balanced = { mayBeBalanced: () => true };
-const named = { ...balanced, client: newClient() };
+const named = { ...balanced, retrying: newClient() };
 
 describe('the limit counts from the first timeout', () => {
   it('although late replies keep arriving', async () => {
@@ -186,7 +186,7 @@ describe('a stuck handshake', () => {
     const { open, relay } = await start({ isStalled: true });
     await probeRouter(open, relay, named);
     relay.isStalled = false;
-    await works(open, { ...balanced, client: newClient() });
+    await works(open, { ...balanced, retrying: newClient() });
     expect(relay.handshakes).toBe(2);
   });
 
