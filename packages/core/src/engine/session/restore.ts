@@ -67,7 +67,7 @@ export function nextAttempt({ connection: { dial }, session, refusal }: Restore)
   return session.settings.auth && !dial.credentials ? { credentials: 'renew' } : undefined;
 }
 
-export function restoreError({ name, error }: NonNullable<Restore['refusal']>): SwitchmasterError {
+export function refusedRestoreError({ name, error }: NonNullable<Restore['refusal']>): SwitchmasterError {
   if (name === 'RESET') {
     const message =
       "The server requires no password, so the proxy's certificate would give access to a client that has not authenticated. Set a password on the server, require client certificates with --listen-ca (`tls.ca` and `tls.requestCert`), or allow it with --lend-credentials (`lendCredentials`).";
