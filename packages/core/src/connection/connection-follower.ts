@@ -7,7 +7,7 @@ import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
 import type { Follower, HeldCommands } from '../topology/state/follower.ts';
 import { addressOf } from '../wire/socket-address.ts';
 
-/** The client that owns a `FollowingConnection`. No method is called before `open()` or after `close()`. */
+/** The client that owns a `RoleConnection`. No method is called before `open()` or after `close()`. */
 export interface ConnectionOwner {
   /**
    * The latency of the slowest recent command, in milliseconds. Commands in flight at a promotion are lost or rejected,

@@ -1,7 +1,7 @@
 import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { createResolver, formatAddress, isSwitchmasterError, type Resolver } from '../../src/index.ts';
-import { FollowingConnection } from '../../src/connection/following-connection.ts';
+import { RoleConnection } from '../../src/connection/role-connection.ts';
 import {
   addressOnly,
   at,
@@ -26,7 +26,7 @@ interface Attempt extends Disposable {
 /** Starts one connection attempt, like a client that has its own retry logic. */
 function attempt(resolver: Resolver, timeoutMs?: number, role: 'master' | 'replica' = 'master'): Attempt {
   const waits: string[] = [];
-  const connection = new FollowingConnection(
+  const connection = new RoleConnection(
     resolver,
     { role, timeoutMs, failFast: true },
     { onWaiting: ({ code }) => void waits.push(code), reconnect: () => {} },

@@ -10,7 +10,7 @@ import {
   type ReplicaSelector,
   type Resolver,
 } from '../../src/index.ts';
-import { FollowingConnection } from '../../src/connection/following-connection.ts';
+import { RoleConnection } from '../../src/connection/role-connection.ts';
 import { addressOnly, assertNoLeaks, fastResolver, startFakes, within } from '../support/index.ts';
 
 assertNoLeaks();
@@ -44,7 +44,7 @@ it('a client returns to its zone when the zone recovers', async () => {
   await using resolver = fastResolver({ sentinels: fakes.addresses, prefer: sameZone('a') });
   const reported: string[] = [];
   const leave = (to: NodeAddress | undefined): void => void reported.push(`leave for ${to?.port}`);
-  const reader = new FollowingConnection(
+  const reader = new RoleConnection(
     resolver,
     { role: 'replica' },
     { hold: () => reported.push('hold'), reconnect: leave },

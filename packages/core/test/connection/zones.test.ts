@@ -2,7 +2,7 @@ import { supportsZones } from '@switchmaster/test-support/server-version';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { addressOf, createResolver, sameZone } from '../../src/index.ts';
-import { FollowingConnection } from '../../src/connection/following-connection.ts';
+import { RoleConnection } from '../../src/connection/role-connection.ts';
 import { addressOnly, assertNoLeaks, within } from '../support/index.ts';
 
 assertNoLeaks();
@@ -30,11 +30,7 @@ test.runIf(supportsZones)(
     expect(await read()).toEqual(addressOnly(other));
 
     const left: unknown[] = [];
-    const reader = new FollowingConnection(
-      resolver,
-      { role: 'replica' },
-      { reconnect: (to) => left.push(to) },
-    );
+    const reader = new RoleConnection(resolver, { role: 'replica' }, { reconnect: (to) => left.push(to) });
     const socket = await reader.open();
     expect(reader.address).toEqual(addressOnly(other));
     await cluster.restart(near);

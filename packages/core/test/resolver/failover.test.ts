@@ -7,7 +7,7 @@ import {
   formatAddress,
   type Resolver,
 } from '../../src/index.ts';
-import { FollowingConnection } from '../../src/connection/following-connection.ts';
+import { RoleConnection } from '../../src/connection/role-connection.ts';
 import {
   addressOnly,
   sendCommand,
@@ -39,7 +39,7 @@ async function count(resolver: Resolver, isOver: () => boolean): Promise<void> {
   while (!isOver()) {
     let leave = (): void => {};
     const left = new Promise<void>((resolve) => (leave = resolve));
-    const connection = new FollowingConnection(resolver, { role: 'master' }, { reconnect: leave });
+    const connection = new RoleConnection(resolver, { role: 'master' }, { reconnect: leave });
     const socket = await connection.open();
     const address = await until(() => addressOf(socket));
     const next = async (): Promise<void> => {

@@ -10,7 +10,7 @@ import {
   type FakeNode,
 } from '@switchmaster/testing';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { FollowingConnection } from '../../src/connection/following-connection.ts';
+import { RoleConnection } from '../../src/connection/role-connection.ts';
 import {
   addressOf,
   createClientFactory,
@@ -44,7 +44,7 @@ async function follow(
   options: { role: 'master' | 'replica'; prefer?: ReplicaSelector },
 ): Promise<unknown[]> {
   const moves: unknown[] = [];
-  const connection = new FollowingConnection(resolver, options, { reconnect: (to) => moves.push(to) });
+  const connection = new RoleConnection(resolver, options, { reconnect: (to) => moves.push(to) });
   const socket = (await connection.open()).on('error', () => {});
   onTestFinished(() => {
     connection.close();

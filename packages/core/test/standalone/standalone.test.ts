@@ -19,7 +19,7 @@ import {
   type Deployment,
   type Resolver,
 } from '../../src/index.ts';
-import { FollowingConnection } from '../../src/connection/following-connection.ts';
+import { RoleConnection } from '../../src/connection/role-connection.ts';
 import { parseResolverOptions } from '../../src/options/deployment.ts';
 import { NodeSet } from '../../src/standalone/node-set.ts';
 import type { ParsedNodeSetOptions } from '../../src/standalone/types.ts';
@@ -43,11 +43,7 @@ const set = '*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue';
 
 /** Opens a connection the way adapters do. */
 async function openConnection(resolver: Resolver): Promise<void> {
-  const connection = new FollowingConnection(
-    resolver,
-    { role: 'master', timeoutMs: 600_000 },
-    { reconnect() {} },
-  );
+  const connection = new RoleConnection(resolver, { role: 'master', timeoutMs: 600_000 }, { reconnect() {} });
   try {
     (await connection.open()).destroy();
   } finally {

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { eventually, selfSignedCertificate, until, type Address } from '@switchmaster/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { FollowingConnection } from '../../../src/connection/following-connection.ts';
+import { RoleConnection } from '../../../src/connection/role-connection.ts';
 import {
   addressOf,
   createResolver,
@@ -297,7 +297,7 @@ it('a reader uses the master while its replica is slow, and moves with the same 
   const fakes = await startTlsFakes();
   const { relay, resolver } = await through(fakes, fakes.replica);
   let target: Address | undefined;
-  const reader = new FollowingConnection(resolver, { role: 'replica' }, { reconnect: (to) => (target = to) });
+  const reader = new RoleConnection(resolver, { role: 'replica' }, { reconnect: (to) => (target = to) });
   const first = await reader.open();
   expect(reader.address).toEqual(addressOnly(fakes.master));
   // One for the reader, and one for the monitor.

@@ -16,13 +16,13 @@ import { PreferredReplicas } from './preferred-replicas.ts';
 
 export type { ConnectionOwner };
 
-/** Options of {@link FollowingConnection}. */
-export interface FollowingConnectionOptions {
+/** Options of {@link RoleConnection}. */
+export interface RoleConnectionOptions {
   readonly role: ConnectRole;
-  /** The timeout of {@link FollowingConnection.open}, in milliseconds. Default: 0, no timeout. */
+  /** The timeout of {@link RoleConnection.open}, in milliseconds. Default: 0, no timeout. */
   readonly timeoutMs?: number | undefined;
   /**
-   * For clients that have their own retry logic. {@link FollowingConnection.open} fails as soon as the node that the
+   * For clients that have their own retry logic. {@link RoleConnection.open} fails as soon as the node that the
    * sentinels report refuses the connection, rejects the credentials or has the wrong role, and `timeoutMs` applies
    * while that node does not reply. Default `false`: it retries until `timeoutMs`, and fails early only if the options
    * are wrong.
@@ -44,20 +44,8 @@ const replicaCheckIntervalMs = 5000;
 /** How often `open()` checks for an error that waiting cannot fix. */
 const fatalCheckIntervalMs = 500;
 
-/**
- * Opens one connection to a node with the given role, and notifies its owner of failovers. Most adapters should use
- * `createFailoverStream()`, which is built on this class.
- *
- * @example
- * const connection = new FollowingConnection(resolver, { role: 'master' }, {
- *   hold: () => socket.cork(),
- *   release: () => socket.uncork(),
- *   reconnect: () => socket.destroy(),
- * });
- * const socket = await connection.open();
- * socket.once('close', () => connection.close());
- */
-export class FollowingConnection {
+/** Opens one connection to a node with the given role, and notifies its owner of failovers. */
+export class RoleConnection {
   readonly #resolver: Resolver;
   readonly #role: ConnectRole;
   readonly #timeoutMs: number | undefined;
@@ -73,7 +61,7 @@ export class FollowingConnection {
   readonly #unfollow: () => void;
   #closed = false;
 
-  constructor(resolver: Resolver, options: FollowingConnectionOptions, owner: ConnectionOwner) {
+  constructor(resolver: Resolver, options: RoleConnectionOptions, owner: ConnectionOwner) {
     const { role, timeoutMs, prefer, failFast = false } = options;
     this.#resolver = resolver;
     this.#role = role;

@@ -3,7 +3,7 @@ import { closedAddress, closedPort } from '@switchmaster/test-support/closed-por
 import { eventually } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { formatAddress, type Follower, type Resolver, type ResolverOptions } from '../../src/index.ts';
-import { FollowingConnection } from '../../src/connection/following-connection.ts';
+import { RoleConnection } from '../../src/connection/role-connection.ts';
 import { ResolverLease } from '../../src/adapter/index.ts';
 import { at, assertNoLeaks, fastResolver, startFakes, within, type Fakes } from '../support/index.ts';
 
@@ -12,7 +12,7 @@ assertNoLeaks();
 interface Fixture extends AsyncDisposable {
   readonly fakes: Fakes;
   readonly resolver: Resolver;
-  readonly connection: FollowingConnection;
+  readonly connection: RoleConnection;
   readonly calls: string[];
 }
 
@@ -24,7 +24,7 @@ async function createFixture(
   const fakes = await startFakes();
   const resolver = fastResolver({ sentinels: fakes.addresses, ...own });
   const calls: string[] = [];
-  const connection = new FollowingConnection(
+  const connection = new RoleConnection(
     resolver,
     { role, timeoutMs },
     {
@@ -50,7 +50,7 @@ async function open({ connection }: Fixture): Promise<Socket> {
 
 const name = ({ host, port }: { readonly host: string; readonly port: number }): string => `${host}:${port}`;
 
-describe('FollowingConnection', () => {
+describe('RoleConnection', () => {
   it('connects to the master and exposes its address', async () => {
     await using fixture = await createFixture();
     expect(fixture.connection.address).toBeUndefined();
@@ -145,13 +145,13 @@ describe('FollowingConnection', () => {
   it('rejects in open() if the resolver is closed', async () => {
     await using fixture = await createFixture();
     await fixture.resolver.close();
-    const late = new FollowingConnection(fixture.resolver, { role: 'master' }, { reconnect() {} });
+    const late = new RoleConnection(fixture.resolver, { role: 'master' }, { reconnect() {} });
     await expect(late.open()).rejects.toMatchObject({ code: 'CLOSED' });
     late.close();
   });
 });
 
-describe('FollowingConnection with slow commands', () => {
+describe('RoleConnection with slow commands', () => {
   const master = { host: '127.0.0.1', port: closedPort };
 
   /** Records the calls to the connection's owner while the test drives a fake resolver. */
@@ -167,7 +167,7 @@ describe('FollowingConnection with slow commands', () => {
       connect: async () => Object.assign(new Socket(), { [Symbol.for('switchmaster.address')]: master }),
     };
     const calls: string[] = [];
-    const connection = new FollowingConnection(
+    const connection = new RoleConnection(
       resolver as unknown as Resolver,
       { role: 'master' },
       { slowestMs, hold: () => calls.push('hold'), release: () => calls.push('release'), reconnect() {} },
