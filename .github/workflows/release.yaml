@@ -44,11 +44,11 @@ jobs:
       - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
         with:
           node-version: 26
-      - run: npx --yes pnpm@12.31.0 install
+      - run: npx --yes pnpm@12.32.0 install
       # Opens a pull request while there are changesets; publishes once it is merged.
       - uses: changesets/action@8e7ff653316c02f4d48119ea3c54515d9625d65a # v2.2.0
         with:
-          version-script: npx --yes pnpm@12.31.0 run version
-          publish-script: npx --yes pnpm@12.31.0 run release
+          version-script: npx --yes pnpm@12.32.0 run version
+          publish-script: npx --yes pnpm@12.32.0 run release
         env:
           PNPM_CONFIG_PROVENANCE: 'true'
