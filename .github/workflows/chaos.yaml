@@ -20,6 +20,9 @@ jobs:
         test: [guard, kubernetes]
     steps:
       - uses: actions/checkout@v7
+        with:
+          # A scenario reads the manifest of an earlier commit.
+          fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
           node-version: 26
