@@ -31,7 +31,7 @@ const withKeyv5 = [
 const aliasesOfKeyv5 = [
   { find: /^keyv$/, replacement: 'keyv5' },
   { find: /^cache-manager$/, replacement: 'cache-manager7' },
-  { find: /^@cacheable\/utils$/, replacement: 'cacheable-utils2' },
+  { find: /^cacheable-utils3$/, replacement: 'cacheable-utils2' },
 ];
 const units = ['{packages,apps,test}/*/src/**/*.test.ts', 'test/repository/*.test.ts'];
 /** These tests only watch for new members of Node.js, and new members or releases of a peer, so only the daily workflow runs them. */

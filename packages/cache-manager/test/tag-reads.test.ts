@@ -1,6 +1,6 @@
 // Cacheable takes an entry for valid unless it finds it stale, and deletes a stale one.
 
-import { CacheTags } from '@cacheable/utils';
+import { CacheTags } from 'cacheable-utils3';
 import { CacheTags as CacheTags2 } from 'cacheable-utils2';
 import { Keyv as Keyv5 } from 'keyv5';
 import { Keyv as Keyv6 } from 'keyv6';

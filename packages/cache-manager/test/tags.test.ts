@@ -1,7 +1,7 @@
-import { CacheTags } from '@cacheable/utils';
+import { CacheTags as CacheTags4 } from '@cacheable/utils';
 import { SwitchmasterError } from '@switchmaster/core';
 import { until } from '@switchmaster/testing';
-import { CacheTags as CacheTags4 } from 'cacheable-utils4';
+import { CacheTags } from 'cacheable-utils3';
 import { Redis } from 'ioredis';
 import { Keyv, type KeyvValue } from 'keyv';
 import { describe, expect, it, vi } from 'vitest';
