@@ -68,6 +68,7 @@ test('every command of operations.md works with the settings of the operator', a
   const pending = [
     'Switch over',
     'If it exits with 1',
+    'Start a failover safely',
     'Restart or upgrade all hosts',
     'Read a failure',
   ].flatMap(cliCommands);
@@ -109,6 +110,8 @@ test('every command of operations.md works with the settings of the operator', a
   await succeed(`${next('repair')} --yes`);
 
   // Start a failover safely.
+  const checkPeers = next('doctor');
+  await eventually(() => succeed(checkPeers), wait);
   await eventually(async () => {
     for (const sentinel of sentinels) {
       const listed = JSON.stringify(await send(sentinel, 'SENTINEL REPLICAS'));

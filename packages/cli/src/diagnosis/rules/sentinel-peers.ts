@@ -62,11 +62,11 @@ function markedDownByPeers(snapshot: Snapshot): Finding[] {
     {
       severity: 'problem',
       what: `Other sentinels mark ${list(addressesOf(marked))} as down, but ${plural(marked, 'it responds', 'they respond')} from here.`,
-      why: 'Sentinels cannot get a vote from a sentinel that they cannot reach, and a failover needs votes from a majority.',
+      why: "Sentinels cannot get a vote from a sentinel that they cannot reach, and a failover needs votes from a majority. With Valkey's fix for CVE-2026-125944, such a sentinel also learns of a failover about 16 s late. It can then demote the new master, which loses every write since the promotion.",
       todo: withCertificateAdvice(
         snapshot.sentinels,
         marked,
-        'If the sentinels require a password, use the same requirepass everywhere, or set sentinel-user and sentinel-pass in each sentinel.conf. Otherwise check firewalls and tls-replication.',
+        'If the sentinels require a password, use the same requirepass everywhere, or set sentinel-user and sentinel-pass in each sentinel.conf. Otherwise check sentinel announce-ip, sentinel announce-port, firewalls and tls-replication.',
       ),
       about: addressesOf(marked),
     },
