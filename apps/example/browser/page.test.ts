@@ -59,7 +59,7 @@ test('the page explains the product, the diagram, the phases and each column', a
     'A stale master has been replaced',
   );
   expect(await page.locator('.caption:has(+ #plots)').innerText()).toMatch(
-    /gray band.* red band.* visible time range/,
+    /gray band.* red bars are failed writes.* red band.* visible time range/,
   );
   expect(await page.locator('#phases figcaption').innerText()).toContain('Phases of the failover');
   expect(await page.locator('#phases small:visible').count()).toBe(7);

@@ -29,7 +29,13 @@ export const columns: readonly Column[] = [
     meaning: 'The client reported an error. The write may or may not have run.',
     isProblem: true,
   },
-  { key: 'hung', heading: 'Hung', meaning: 'No reply for more than five seconds.', isProblem: true },
+  {
+    key: 'hung',
+    heading: 'Hung',
+    meaning:
+      'Still waiting for a reply, for more than five seconds. Once it succeeds or fails, it no longer counts.',
+    isProblem: true,
+  },
   {
     key: 'longestGapMs',
     heading: 'Downtime',

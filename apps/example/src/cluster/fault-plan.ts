@@ -28,7 +28,7 @@ export function planFault(fault: FaultName, topology: ClusterState): Plan {
     case 'restart': {
       const replaced = nodes.filter(hasState('dead')).filter(({ address }) => address !== master);
       const isMasterDead = nodes.some((node) => node.address === master && node.state === 'dead');
-      const tooEarly = `${master} is still the master and would restart empty, so wait until a replica is promoted.`;
+      const tooEarly = `${master} is still the master and would restart empty, so start any stopped sentinels and let them promote a replica first.`;
       return targetsOr(replaced, isMasterDead ? tooEarly : 'No node was killed.');
     }
     case 'heal':
