@@ -1,4 +1,4 @@
-// Behind a load balancer, a slow TLS connection is kept only for the retries of the client that has opened it.
+// Each adapter passes its client's `retrying` signal to the resolver. Core's test/wire/slow/ tests what the signal does.
 
 import { createResolver, type Resolver } from '@switchmaster/core';
 import { createRedis } from '@switchmaster/ioredis';

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { parseEnv } from 'node:util';
 import { optionsFromEnv } from '@switchmaster/core';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
-import { eventually, type Reply } from '@switchmaster/testing';
+import { eventually, retryOnStall, type Reply } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import {
   commandsWith,
@@ -85,18 +85,24 @@ test('every command of operations.md works with the settings of the operator', a
   const restartHost = (node: Server): Promise<unknown> =>
     Promise.all([node.restart(), sentinels[nodes.indexOf(node)]?.restart()]);
 
-  /** Returns the former master. On a busy machine, a step can time out. */
-  const switchOver = async (command: string, attempts = 3): Promise<Server> => {
-    await untilHealthy(commandsWith(production, 'switchmaster doctor').trim());
-    const former = await masterOf(servers);
-    try {
+  /** Returns the former master. A stall of the machine can make a step time out. */
+  const switchOver = async (command: string): Promise<Server> => {
+    const doctor = commandsWith(production, 'switchmaster doctor').trim();
+    let needsRepair = false;
+    const attempt = async (): Promise<Server> => {
+      if (needsRepair) {
+        await run('switchmaster repair --yes');
+        await untilHealthy(doctor);
+      }
+      const former = await masterOf(servers);
       await succeed(`${command} --yes`);
       return former;
-    } catch (error) {
-      if (attempts === 1 || !String(error).includes('timed out')) throw error;
-      await run('switchmaster repair --yes');
-      return await switchOver(command, attempts - 1);
-    }
+    };
+    await untilHealthy(doctor);
+    return await retryOnStall(attempt, {
+      shouldRetry: (error) => String(error).includes('timed out'),
+      onRetry: () => (needsRepair = true),
+    });
   };
 
   let master = await masterOf(servers);

@@ -102,7 +102,7 @@ async function countRoleQueries(node: ClusterNode): Promise<number> {
   return Number(/^cmdstat_role:calls=(\d+)/m.exec(stats)?.[1]);
 }
 
-it('a handover with FAILOVER is lossless, although no sentinel led it', async () => {
+it('a handover with FAILOVER is reported as lossless if the old master replies before the new one', async () => {
   await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
   const old = await cluster.settled();
   // Both nodes are polled at once, and a move does not wait for the proof. So the new master has to reply last.
