@@ -38,7 +38,7 @@ export class Registry implements AsyncDisposable {
       }),
     );
     const port = await freePort();
-    const args = ['--yes', 'verdaccio@6.5', '--config', config, '--listen', `127.0.0.1:${port}`];
+    const args = ['--yes', 'verdaccio@6.10', '--config', config, '--listen', `127.0.0.1:${port}`];
     const proxy = await requireSecondFactor(port);
     // Start a new process group, so that all its processes can be stopped together: npx does not forward
     // signals.
