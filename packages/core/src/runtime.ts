@@ -1,5 +1,7 @@
+export const isDeno: boolean = 'deno' in process.versions;
+
 /** `false` on Bun and Deno, which only emulate the event loop and the sockets of Node.js. */
-export const isNode: boolean = !('deno' in process.versions) && !('bun' in process.versions);
+export const isNode: boolean = !isDeno && !('bun' in process.versions);
 
 /**
  * An older Node.js could connect, and fail only in a failover. An older Bun does not check that a certificate names the

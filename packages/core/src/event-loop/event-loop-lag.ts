@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { after, now, wait } from '../clock.ts';
+import { after, now } from '../clock.ts';
 import { shared } from '../cross-copy.ts';
 import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
 import { applyDueHolds } from './due-holds.ts';
@@ -117,16 +117,12 @@ export function mustWait(hasWaited: boolean): boolean {
   return isLagging() && (!hasWaited || isPromotionExpected());
 }
 
-/** Deno delivers socket data only some iterations after a stall, so the next check phase is too early there. */
-const scheduleAfterPoll: (run: () => void) => void =
-  'deno' in process.versions ? (run) => wait(2, () => advancePollClock(run)) : advancePollClock;
-
 /**
  * Calls `run` after the next I/O poll. If the lag persists, waits up to `retries` more iterations, or for as long as a
  * promotion is expected.
  */
 export function afterNextPoll(run: () => void, retries: number = 1): void {
-  scheduleAfterPoll(() => {
+  advancePollClock(() => {
     applyDueHolds();
     if (isLagging() && (retries > 0 || isPromotionExpected())) afterNextPoll(run, retries - 1);
     else run();

@@ -107,3 +107,18 @@ test.each(['once', 'again'])('the clock advances by itself only while it is refr
   await sleep(5);
   expect(polledThrough()).toBe(last);
 });
+
+test('on Deno, the clock advances only after as many iterations as a poll can take', async () => {
+  vi.resetModules();
+  vi.doMock('../runtime.ts', () => ({ isDeno: true, isNode: false }));
+  onTestFinished(() => {
+    vi.doUnmock('../runtime.ts');
+    vi.resetModules();
+  });
+  const copy = await import('./poll-clock.ts');
+  const onAdvance = vi.fn<() => void>();
+  copy.advancePollClock(onAdvance);
+  for (let i = 0; i < 61; i++) await new Promise(setImmediate);
+  expect(onAdvance).not.toHaveBeenCalled();
+  await expect.poll(() => onAdvance.mock.calls.length).toBe(1);
+});

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { after, immediate, now } from '../clock.ts';
-import { isNode } from '../runtime.ts';
+import { isDeno, isNode } from '../runtime.ts';
 
 /*
  * Tracks the time up to which all incoming data, including sentinel events, has been processed. Node.js polls all
@@ -20,12 +20,17 @@ const refreshMs = 2;
 /** A poll within this time is recent. Otherwise another is scheduled, so that replies rarely have to wait for one. */
 export const recentMs = 10;
 
+/** While immediates are pending, Deno polls only in every 61st iteration, which is the `event_interval` of its runtime. */
+const iterationsPerPoll = isDeno ? 64 : 1;
+
 let processed: PollMark = { at: -Infinity, idleMs: 0 };
 /** A moment that is known to be earlier than the I/O poll that precedes the next check phase. */
 let beforePoll = processed;
 /** The end of the last slow callback that wrote commands, and the iteration of the event loop in which it ran. */
 let slowCallback: { readonly end: PollMark; readonly iteration: number } | undefined;
 let scheduled: NodeJS.Immediate | undefined;
+let isAwaited = false;
+let iterations = 0;
 let refreshUntil = -Infinity;
 const waiters = new Set<() => void>();
 
@@ -72,13 +77,14 @@ function currentIteration(): number {
 /** Advances {@link polledThrough} in the next check phase, and then calls `callback`. */
 export function advancePollClock(callback?: () => void): void {
   if (callback) waiters.add(callback);
-  (scheduled ??= immediate(advance)).ref();
+  isAwaited = true;
+  (scheduled ??= immediate(countIteration)).ref();
 }
 
 /** Like {@link advancePollClock}, but an idle process is not woken for it. */
 export function followPollClock(callback: () => void): void {
   waiters.add(callback);
-  scheduled ??= immediate(advance).unref();
+  scheduled ??= immediate(countIteration).unref();
 }
 
 /** To be called when a reply has been read at the time `at`. */
@@ -101,8 +107,16 @@ function refresh(): void {
   else refreshUntil = -Infinity;
 }
 
+function countIteration(): void {
+  if (++iterations >= iterationsPerPoll) return advance();
+  scheduled = immediate(countIteration);
+  if (!isAwaited) scheduled.unref();
+}
+
 function advance(): void {
   scheduled = undefined;
+  isAwaited = false;
+  iterations = 0;
   if (slowCallback && slowCallback.iteration < currentIteration()) notePollAfter(slowCallback.end);
   slowCallback = undefined;
   processed = beforePoll;
