@@ -1,7 +1,8 @@
 import { eventually } from '@switchmaster/testing';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { isLagging, monitorEventLoop } from './event-loop-lag.ts';
 import { StallGate } from './stall-gate.ts';
+import { areIterationsSlow } from './stalls.ts';
 
 test('a client waits for sentinel events after every event-loop stall, not only after the first', async () => {
   onTestFinished(monitorEventLoop());
@@ -14,17 +15,13 @@ test('a client waits for sentinel events after every event-loop stall, not only 
 });
 
 test.each([
-  ['Node.js', true, false],
-  ['Deno', false, true],
-])('on %s, a batch that is exempt from the wait', async (_, isNode, blocks) => {
-  vi.resetModules();
-  vi.doMock('../runtime.ts', () => ({ isNode }));
-  onTestFinished(() => {
-    vi.doUnmock('../runtime.ts');
-    vi.resetModules();
-  });
-  const copy = await import('./stall-gate.ts');
+  ['waits after a single stall', 0, true],
+  ['does not wait while every iteration is slow', 4, false],
+])('a batch that is exempt %s', async (_, slowIterations, blocks) => {
   onTestFinished(monitorEventLoop());
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 120);
-  expect(new copy.StallGate(() => {}).blocks(() => true)).toBe(blocks);
+  await eventually(() => !isLagging() && !areIterationsSlow());
+  const stall = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 120);
+  for (let i = 0; i < slowIterations; i++) await new Promise(setImmediate).then(stall);
+  stall();
+  expect(new StallGate(() => {}).blocks(() => true)).toBe(blocks);
 });

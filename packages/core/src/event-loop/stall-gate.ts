@@ -1,6 +1,6 @@
 import { now } from '../clock.ts';
-import { isNode } from '../runtime.ts';
 import { afterNextPoll, isLagging, mustWait } from './event-loop-lag.ts';
+import { areIterationsSlow } from './stalls.ts';
 
 /** If the event loop is still slow after a wait, the client may write for this long before it waits again. */
 const graceMs = 25;
@@ -25,11 +25,11 @@ export class StallGate {
     return this.#isWaiting;
   }
 
-  /** Whether the client must wait. If so, `resume` will be called. `isExempt` is called only after a stall. */
+  /** Whether the client must wait. If so, `resume` will be called. `isExempt` counts only while every iteration is slow. */
   blocks(isExempt?: () => boolean): boolean {
     if (this.#isWaiting) return true;
-    // Deno delivers socket data so late after a stall that the reply check can miss an event. Only the wait prevents that.
-    if (!isLagging() || (isNode && isExempt?.())) {
+    // After a single stall, the wait is short, and also shows whether the connection has closed meanwhile.
+    if (!isLagging() || (areIterationsSlow() && isExempt?.())) {
       this.#hasWaited = false;
       return false;
     }

@@ -8,19 +8,30 @@ import { markNow, type PollMark } from './poll-clock.ts';
  * then record offsets, also those that had no command in flight.
  */
 
+/** Two such iterations make clients wait for a poll. */
+const slowIterationMs = 45;
+
 let lastSample: PollMark | undefined;
 /** Only a copy of this package that has a resolver takes samples, but the streams of all copies need the result. */
-const stalls = shared('stalls', () => ({ lastAt: -Infinity }));
+const stalls = shared('stalls', () => ({ lastAt: -Infinity, slowInARow: 0 }));
 
 /** To be called in an iteration of the event loop, and then at least every few tens of milliseconds of work. */
 export function sampleStalls(): void {
   const mark = markNow();
-  if (hasStalledSinceSample(mark)) stalls.lastAt = mark.at;
+  const busyMs = busyMsSinceSample(mark);
+  if (busyMs >= minTimeToPromotionMs) stalls.lastAt = mark.at;
+  stalls.slowInARow = busyMs >= slowIterationMs ? stalls.slowInARow + 1 : 0;
   lastSample = mark;
 }
 
 export function stopSamplingStalls(): void {
   lastSample = undefined;
+  stalls.slowInARow = 0;
+}
+
+/** Whether the last two iterations were slow, so that the next one probably is too. */
+export function areIterationsSlow(): boolean {
+  return stalls.slowInARow >= 2;
 }
 
 /** A process that is frozen while it waits for I/O counts as idle, but its timers are late. */
@@ -31,11 +42,10 @@ export function noteTimer(dueAt: number, firedAt: number): void {
 /** When the last stall ended, or `now` if it is in the current iteration. `-Infinity` if there was none. */
 export function lastStallAt(now: number): number {
   const mayBeStalled = lastSample !== undefined && now - lastSample.at >= minTimeToPromotionMs;
-  return mayBeStalled && hasStalledSinceSample(markNow()) ? now : stalls.lastAt;
+  return mayBeStalled && busyMsSinceSample(markNow()) >= minTimeToPromotionMs ? now : stalls.lastAt;
 }
 
 /** Only Node.js reports how long the event loop was idle. */
-function hasStalledSinceSample({ at, idleMs }: PollMark): boolean {
-  if (!isNode || !lastSample) return false;
-  return at - lastSample.at - (idleMs - lastSample.idleMs) >= minTimeToPromotionMs;
+function busyMsSinceSample({ at, idleMs }: PollMark): number {
+  return isNode && lastSample ? at - lastSample.at - (idleMs - lastSample.idleMs) : 0;
 }

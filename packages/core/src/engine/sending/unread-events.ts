@@ -6,7 +6,7 @@ import { hasStalledRecently } from './offset-ranges.ts';
 
 /*
  * After an event-loop stall, a batch can wait until the sentinels' events have been read. That costs a slow process an
- * iteration or two for each command, so it is skipped if a move could settle the batch anyway: a read is checked, and a
+ * iteration or two for each command, so such a process skips it if a move could settle the batch anyway: a read is checked, and a
  * write has offsets.
  */
 
