@@ -81,6 +81,8 @@ export interface Connection {
   readonly replyCheck: ReplyCheck;
   /** Separate, because the resolver must learn of each write that passes, and of no read. */
   readonly readCheck: ReplyCheck;
+  /** When the last late batch with a read was sent. */
+  lateReadAt: number;
   lastReadAt: number;
   /** While the queue waits for a reply (`sending/silence.ts`): `lastReadAt` when that began. */
   silentSince: number | undefined;
@@ -125,6 +127,7 @@ export function createConnection(dial: Dial): Connection {
     flow: new FlowControl(),
     replyCheck: new ReplyCheck(),
     readCheck: new ReplyCheck(),
+    lateReadAt: -Infinity,
     lastReadAt: -Infinity,
     silentSince: undefined,
     closedAt: undefined,

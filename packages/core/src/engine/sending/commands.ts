@@ -7,7 +7,7 @@ import { startsPassthrough } from '../session/session.ts';
 import type { Engine } from '../state.ts';
 import { acceptsInternal, addInternal, beginBatch, isDenied, writeBatch, type Draft } from './batch.ts';
 import { addOffsetQuery } from './offset-queries.ts';
-import { endsRange, planOffsets } from './offset-ranges.ts';
+import { endsRange, planOffsets, recordLateRead } from './offset-ranges.ts';
 import { addRewritten, addSubstitute, loadScriptsOf, untilExec } from './rewrite.ts';
 import { addClientWait, addDurableWaits, canPrecedeWait } from './waits.ts';
 
@@ -19,6 +19,7 @@ export function sendCommands(engine: Engine, connection: Connection, requests: r
   const draft = beginBatch(engine, connection);
   const isMaster = connection.dial.role === 'master';
   const writes = isMaster && requests.some(({ command }) => command.effect === 'write');
+  recordLateRead(connection, draft.batch, requests);
   const ranges = writes ? planOffsets(engine, connection, requests) : undefined;
   let offsets = ranges && nextRange(draft, undefined);
   for (let at = 0, rangeStart = 0; at < requests.length; at++) {

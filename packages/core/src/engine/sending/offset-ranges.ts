@@ -1,5 +1,7 @@
+import { readsData } from '../../commands/harmful-resends.ts';
 import type { CommandKind } from '../../commands/table.ts';
 import type { Connection } from '../connection.ts';
+import type { Batch } from '../exchange.ts';
 import type { Request } from '../protocol/request.ts';
 import type { Engine } from '../state.ts';
 
@@ -31,6 +33,12 @@ export function hasStalledRecently({ now, facts }: Engine, { flow }: Connection)
   return now - Math.max(flow.stalledAt, facts.lastStallAt(now)) < stallMemoryMs;
 }
 
+/** To be called for each batch of the client, before {@link planOffsets}. */
+export function recordLateRead(connection: Connection, batch: Batch, requests: readonly Request[]): void {
+  if (batch.isLate && requests.some(({ command }) => readsData(command)))
+    connection.lateReadAt = batch.sentAt;
+}
+
 /** Decides how to divide a batch that has a write. Returns `undefined` if it gets no offsets. */
 export function planOffsets(
   engine: Engine,
@@ -40,7 +48,11 @@ export function planOffsets(
   if (engine.facts.isPromotionExpected() || engine.now < engine.facts.confirmUntil()) return inFailover;
   const isLong = connection.flow.inFlight + requests.length >= longPipeline;
   if (isLong && requests.some(({ command }) => command.kind === 'script')) return perScript;
-  return requests.length >= largeBatch || hasStalledRecently(engine, connection) ? usual : undefined;
+  // A write in doubt would leave a late read in front of it in doubt too.
+  const followsLateRead = connection.lateReadAt > engine.facts.knownThrough();
+  return requests.length >= largeBatch || followsLateRead || hasStalledRecently(engine, connection)
+    ? usual
+    : undefined;
 }
 
 /** `length` counts the commands of the current range, including `request`. */

@@ -4,7 +4,7 @@ import type { Batch, Offsets } from '../exchange.ts';
 import { parseRequest, type Request } from '../protocol/request.ts';
 import { createBatch } from '../sending/batch.ts';
 import { beginOffsetQuery, canQueryOffset } from '../sending/offset-queries.ts';
-import { endsRange, planOffsets, type OffsetRanges } from '../sending/offset-ranges.ts';
+import { endsRange, planOffsets, recordLateRead, type OffsetRanges } from '../sending/offset-ranges.ts';
 import { awaitsSubscribers } from '../sending/publish-delay.ts';
 import { needsReply } from '../sending/silence.ts';
 import { awaitsEvents } from '../sending/unread-events.ts';
@@ -25,6 +25,7 @@ export function sendOnShortPath(engine: Engine, connection: Connection): boolean
     return false;
   if (awaitsEvents(engine, connection, requests)) return false;
   const { length: commands } = requests;
+  recordLateRead(connection, batch, requests);
   const hasWrite = requests.some(isWrite);
   const ranges =
     hasWrite && canQueryOffset(engine, connection) ? planOffsets(engine, connection, requests) : undefined;

@@ -215,61 +215,107 @@ test.each<[title: string, options: TestOptions, history: string]>([
     poll`,
   ],
   [
-    'a late read keeps its reply if the new master has the write behind it',
+    'a write behind a late read gets offsets, which let both keep their replies',
+    { inFlight: 'resend' },
+    `
+    open A
+      connected
+    stall 60
+    client: GET a
+      to A: GET a
+    client: DEL a
+      to A: INFO, DEL a, INFO
+    stall 1200
+    A: $3|old|info(10)|:1|info(20)
+    promote A B 20
+      dial
+      close A
+      to client: $3|old|:1
+    poll`,
+  ],
+  [
+    'a write gets no offsets once a poll has followed the late read',
     {},
     `
     open A
       connected
+    stall 60
+    client: GET a
+      to A: GET a
+    A: $1|1
+    poll
+      to client: $1|1
+    client: DEL a
+      to A: DEL a`,
+  ],
+  [
+    'without offsets, a late read is rejected in front of a write in doubt, which its resend could show',
+    {},
+    `
+    open A
+      connected
+    stalled
+    client: INCR z
+      to A: INFO, INCR z, INFO
+    A: -NOPERM|:1|-NOPERM
+      to client: :1
     stall 200
     client: GET a, INCR a
       to A: GET a, INCR a
     A: $1|1|:2
     promote A B 20
       dial
-      to A: INFO
-    A: info(20)
-      close A
-      to client: $1|1|:2
-    poll`,
-  ],
-  [
-    'a late read is rejected in front of a write in doubt, which its resend could show',
-    {},
-    `
-    open A
-      connected
-    stall 2000
-    client: GET a, INCR a
-      to A: GET a, INCR a
-    A: $1|1|:2
-    promote A B 20
-      dial
-      to A: INFO
-    A: info(30)
       close A
       to client: -IN_DOUBT|-IN_DOUBT
     poll`,
   ],
   [
-    'a client that compares keys resends a late read in front of a write in doubt to another key',
+    'that read is also rejected if the write is resent',
+    { inFlight: 'resend' },
+    `
+    open A
+      connected
+    stalled
+    client: INCR z
+      to A: INFO, INCR z, INFO
+    A: -NOPERM|:1|-NOPERM
+      to client: :1
+    stall 200
+    client: GET a, DEL a
+      to A: GET a, DEL a
+    A: $3|old|:1
+    promote A B 20
+      dial
+      close A
+      to client: -IN_DOUBT
+    poll
+    open B
+      moved
+      to B: INFO, DEL a, INFO`,
+  ],
+  [
+    'a client that compares keys resends that read if the write has another key',
     { inFlight: 'resend', comparesKeys: true, isResendable: (name) => name === 'get' },
     `
     open A
       connected
+    stalled
+    client: INCR z
+      to A: INFO, INCR z, INFO
+    A: -NOPERM|:1|-NOPERM
+      to client: :1
     stall 200
     client: GET a, INCR b
       to A: GET a, INCR b
     A: $3|old|:2
     promote A B 20
       dial
-      to A: INFO
-    A: info(30)
       close A
     poll
     open B
       moved
-      to B: GET a, PING
-    B: $3|new|+PONG
+      to B: INFO, GET a, PING, INFO
+    B: info(1)|$3|new|+PONG|info(1)
       to client: $3|new|-IN_DOUBT`,
   ],
   [
@@ -278,9 +324,11 @@ test.each<[title: string, options: TestOptions, history: string]>([
     `
     open A
       connected
-    stall 2000
-    client: INCR a, GET a
-      to A: INCR a, GET a
+    stall 200
+    client: INCR a
+      to A: INCR a
+    client: GET a
+      to A: GET a
     A: :2|$1|2
     promote A B 20
       dial
@@ -292,6 +340,25 @@ test.each<[title: string, options: TestOptions, history: string]>([
     open B
       moved
       to B: GET a`,
+  ],
+  [
+    'a late write that a demoted master refuses is resent after the end of the input',
+    {},
+    `
+    open A
+      connected
+    stall 200
+    client: INCR a
+      to A: INCR a
+    end
+    A: -READONLY You can't write against a read only replica.
+      suspect A
+      dial after 20 ms
+    poll
+      close A
+    open B
+      moved
+      to B: INCR a`,
   ],
   [
     'a late read inside WATCH is resent, and its transaction is aborted',
@@ -471,7 +538,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed, 0 of 1 unsent`,
   ],
   [
-    'after a short stall, reads and writes with offsets are sent at once',
+    'in a slow process, reads and writes with offsets are sent at once',
     {},
     `
     open A
