@@ -16,7 +16,8 @@ const nodeRedis = await createClient(resolver).on('error', ignore).connect();
 const pool = createClientPool(resolver).on('error', ignore);
 await pool.connect();
 const glide = createGlideClient(resolver, { requestTimeout: 15_000 });
-const store = createStore({ resolver, readTimeoutMs: 15_000 }).on('error', ignore);
+const store = createStore({ resolver, readTimeoutMs: 15_000 });
+store.on('error', ignore);
 const factory = createClientFactory(resolver, {
   create: (address) => new Redis(address).on('error', ignore),
   close: (client) => client.disconnect(),
