@@ -6,8 +6,8 @@ import { hasStalledRecently } from './offset-ranges.ts';
 
 /*
  * After an event-loop stall, a batch can wait until the sentinels' events have been read. That costs a slow process an
- * iteration or two for each command, so such a process skips it if a move could settle the batch anyway: a read is checked, and a
- * write has offsets.
+ * iteration or two for each command, so it skips the wait if a move could settle the batch anyway: a read is checked, and
+ * a write has offsets.
  */
 
 /** A longer stall is rare, and the old master may be gone after it, so that it reports no offsets. */
