@@ -9,7 +9,7 @@ import { rawClient } from './raw-client.ts';
 const documented = aclRulesOf('sentinel');
 const required = '+sentinel|get-master-addr-by-name';
 const forEvents = ['+subscribe', '&+*', '&-*'];
-/** Only a client that starts during a failover loses writes without these. */
+/** Only a process that starts or stalls during a failover loses writes without these. */
 const forStart = new Set(['+sentinel|master', '+sentinel|replicas']);
 const others = documented.filter((rule) => /^[+&]/.test(rule) && ![required, ...forEvents].includes(rule));
 
@@ -46,7 +46,8 @@ async function lossWithout(missing: string): Promise<number> {
 }
 
 test.each(others)('without `%s`, a planned failover loses nothing', async (rule) => {
-  expectWarnings(...(forStart.has(rule) ? [/can lose writes.*a client that starts/] : []));
+  const who = rule === '+sentinel|master' ? 'a process that starts or stalls' : 'a client that starts';
+  expectWarnings(...(forStart.has(rule) ? [new RegExp(`can lose writes.*${who}`)] : []));
   expect(await lossWithout(rule)).toBe(0);
 });
 
