@@ -10,10 +10,13 @@ export function checkReply(engine: Engine, connection: Connection, readAt: numbe
 
 /** Whether a read was sent before any promotion, so that it sees every write that was acknowledged before it began. */
 export function checkRead(engine: Engine, connection: Connection, { sentAt, isLate }: Batch): boolean {
-  return (
-    !isLate ||
-    precedesPromotion(engine, connection, connection.readCheck, sentAt, withoutAcknowledging(engine.facts))
-  );
+  return !isLate || checkLateRead(engine, connection, sentAt);
+}
+
+export function checkLateRead(engine: Engine, connection: Connection, sentAt: number): boolean {
+  const { readCheck } = connection;
+  if (readCheck.hasPassed(sentAt)) return true;
+  return precedesPromotion(engine, connection, readCheck, sentAt, withoutAcknowledging(engine.facts));
 }
 
 /** Schedules another step if the check needs an I/O poll. */

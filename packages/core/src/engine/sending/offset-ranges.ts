@@ -3,6 +3,7 @@ import type { CommandKind } from '../../commands/table.ts';
 import type { Connection } from '../connection.ts';
 import type { Batch } from '../exchange.ts';
 import type { Request } from '../protocol/request.ts';
+import { checkLateRead } from '../receiving/check-reply.ts';
 import type { Engine } from '../state.ts';
 
 /*
@@ -48,8 +49,8 @@ export function planOffsets(
   if (engine.facts.isPromotionExpected() || engine.now < engine.facts.confirmUntil()) return inFailover;
   const isLong = connection.flow.inFlight + requests.length >= longPipeline;
   if (isLong && requests.some(({ command }) => command.kind === 'script')) return perScript;
-  // A write in doubt would leave a late read in front of it in doubt too.
-  const followsLateRead = connection.lateReadAt > engine.facts.knownThrough();
+  // A write in doubt would leave an unchecked read in front of it in doubt too.
+  const followsLateRead = !checkLateRead(engine, connection, connection.lateReadAt);
   return requests.length >= largeBatch || followsLateRead || hasStalledRecently(engine, connection)
     ? usual
     : undefined;

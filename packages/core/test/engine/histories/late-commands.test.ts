@@ -249,6 +249,26 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: DEL a`,
   ],
   [
+    'a late read is checked before a write without offsets follows it, even if it has no reply yet',
+    {},
+    `
+    open A
+      connected
+    stall 60
+    client: GET a
+      to A: GET a
+    poll
+    client: DEL a
+      to A: DEL a
+    stall 1200
+    promote A B 20
+      dial
+      to A: INFO
+    A: $3|old|:1|info(30)
+      close A
+      to client: $3|old|-IN_DOUBT`,
+  ],
+  [
     'without offsets, a late read is rejected in front of a write in doubt, which its resend could show',
     {},
     `
