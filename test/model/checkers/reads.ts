@@ -5,7 +5,8 @@ import { exceptions, type Loss } from './exceptions.ts';
 
 /*
  * In a planned failover, a read sees every write that was acknowledged before it began. Those are the application's own
- * writes, and one that another process makes on each new master as soon as it is promoted.
+ * writes, and one that another process makes on each new master as soon as it is promoted. A write that the final master
+ * lacks is a loss instead.
  */
 
 /** Without `SENTINEL MASTER`, a resolver can miss a failover, and then reads where it loses writes. */
@@ -31,7 +32,7 @@ export function judgeReads(simulation: Simulation, master: RedisNode): Set<strin
       checker.fail('only a pause', `${read.tag}, called at ${read.calledAt.toFixed(1)}, got ${read.reply}`);
     if (!run) continue;
     const length = Number.parseInt(run.reply);
-    const missed = world.promotions.find((one) => one.at < read.calledAt && !run.lineage.includes(one));
+    const missed = master.lineage.find((one) => one.at < read.calledAt && !run.lineage.includes(one));
     const unseen = writes.find(
       ({ tag, repliedAt = Infinity }) => repliedAt < read.calledAt && (positions.get(tag) ?? -1) >= length,
     );
