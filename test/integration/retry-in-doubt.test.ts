@@ -126,6 +126,9 @@ describe.each([
       () => retryInDoubt(write),
       () => setMaxMemory(1),
     );
-    await expect(result).rejects.toThrow('OOM');
+    await expect(result).rejects.toMatchObject({
+      code: 'IN_DOUBT',
+      cause: { message: expect.stringContaining('OOM') },
+    });
   });
 });

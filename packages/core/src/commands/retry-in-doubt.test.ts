@@ -15,14 +15,25 @@ test.each([
 });
 
 test.each([
-  ['IN_DOUBT', inDoubt, 5],
-  ['another code', new SwitchmasterError('CLOSED', 'The resolver is closed.'), 1],
-  ["a server's error", new Error('NOREPLICAS Not enough good replicas to write.'), 1],
-  ['a message that only mentions it', new Error("ERR unknown command 'IN_DOUBT'"), 1],
-  ['no error object', undefined, 1],
-])('a write that keeps failing with %s is rejected', async (_, error, attempts) => {
+  ['another code', new SwitchmasterError('CLOSED', 'The resolver is closed.')],
+  ["a server's error", new Error('NOREPLICAS Not enough good replicas to write.')],
+  ['a message that only mentions it', new Error("ERR unknown command 'IN_DOUBT'")],
+  ['no error object', undefined],
+])('a first attempt that fails with %s is not repeated', async (_, error) => {
   const write = vi.fn<() => Promise<string>>().mockRejectedValue(error);
   await expect(retryInDoubt(write)).rejects.toBe(error);
+  expect(write).toHaveBeenCalledOnce();
+});
+
+test.each([
+  ['IN_DOUBT', inDoubt, 5],
+  ['an error reply without the code', new Error('IN_DOUBT switchmaster: The connection was lost.'), 5],
+  ['a refusal', new Error('NOREPLICAS Not enough good replicas to write.'), 2],
+  ['another code', new SwitchmasterError('TIMED_OUT', 'The command has not run.'), 2],
+  ['no error object', 'closed', 2],
+])('a write in doubt whose retries fail with %s stays in doubt', async (_, cause, attempts) => {
+  const write = vi.fn<() => Promise<string>>().mockRejectedValueOnce(inDoubt).mockRejectedValue(cause);
+  await expect(retryInDoubt(write)).rejects.toMatchObject({ code: 'IN_DOUBT', cause });
   expect(write).toHaveBeenCalledTimes(attempts);
 });
 
