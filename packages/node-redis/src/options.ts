@@ -162,6 +162,7 @@ export function streamTimeouts(config: ClientConfig): AdapterStreamOptions {
   return {
     masterTimeoutMs: config.stream.masterTimeoutMs ?? (timeout || undefined),
     clientTimeoutsMs: [timeout, config.socket.socketTimeout],
+    waitsWithoutLimit: timeout === 0,
   };
 }
 

@@ -95,6 +95,8 @@ export interface Connection {
   readonly confirming: Confirming;
   /** The last durable write that was sent. */
   lastDurable: Exchange['durable'];
+  /** Whether too few replicas have confirmed the last `WAIT` behind durable writes. */
+  hasWaitTimedOut: boolean;
   /** The engine's own commands that the server has refused for good, and that are not sent again. */
   readonly denied: Set<'info' | 'publish' | 'role' | 'spublish' | 'wait' | 'xrevrange'>;
   /** The names for which `COMMAND INFO` was sent. */
@@ -136,6 +138,7 @@ export function createConnection(dial: Dial): Connection {
     lastSuspicion: undefined,
     confirming: { isActive: false, wait: 'none', sentAt: 0, isForAll: true, through: 0, until: Infinity },
     lastDurable: undefined,
+    hasWaitTimedOut: false,
     denied: new Set(),
     lookedUpCommands: new Set(),
     loadedScripts: new Set(),

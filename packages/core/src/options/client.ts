@@ -26,28 +26,44 @@ export interface DurableOptions {
    * up, so a replica that stops blocks the client for up to `timeoutMs`. Default: 1.
    */
   readonly replicas?: number | 'all' | undefined;
-  /** How long to wait for the acknowledgments, in milliseconds. Default 10,000, which outlasts a failover. */
+  /**
+   * How long to wait for the acknowledgments, in milliseconds. Default: 10,000, which outlasts a failover. There is no
+   * limit by default for ioredis with `maxRetriesPerRequest: null` and no `commandTimeout`, and for node-redis with
+   * `commandOptions.timeout: 0`.
+   */
   readonly timeoutMs?: number | undefined;
 }
 
 /** The option `durable` with its defaults filled in. */
 export interface ParsedDurable {
   readonly replicas: number | 'all';
+  /** `Infinity` for no limit. */
   readonly timeoutMs: number;
 }
 
+export const defaultDurableTimeoutMs = 10_000;
+
 /**
- * Validates the option `durable` and applies its defaults.
+ * Validates the option `durable` and applies its defaults. A client that waits without limit for a master also does so for
+ * its replicas, because a library such as a queue's worker cannot handle a write in doubt.
  *
  * @throws SwitchmasterError `INVALID_OPTION`.
  */
-export function parseDurable(option: DurableOptions | true, role: ConnectRole): ParsedDurable {
+export function parseDurable(
+  option: DurableOptions | true,
+  role: ConnectRole,
+  waitsWithoutLimit: boolean = false,
+): ParsedDurable {
   assertMasterRole(role, 'durable');
   const durable = option === true ? {} : option;
   knownKeys(durable, '`durable`', ['replicas', 'timeoutMs']);
   return {
     replicas: durable.replicas === 'all' ? 'all' : count(durable.replicas, 'durable.replicas', 1),
-    timeoutMs: duration(durable.timeoutMs, 'durable.timeoutMs', 10_000),
+    timeoutMs: duration(
+      durable.timeoutMs,
+      'durable.timeoutMs',
+      waitsWithoutLimit ? Infinity : defaultDurableTimeoutMs,
+    ),
   };
 }
 

@@ -6,10 +6,11 @@ import { argsOf, createRequest, type Request } from '../protocol/request.ts';
 import { startsPassthrough } from '../session/session.ts';
 import type { Engine } from '../state.ts';
 import { acceptsInternal, addInternal, beginBatch, isDenied, writeBatch, type Draft } from './batch.ts';
+import { addDurableWaits } from './durable-waits.ts';
 import { addOffsetQuery } from './offset-queries.ts';
 import { endsRange, planOffsets, recordLateRead } from './offset-ranges.ts';
 import { addRewritten, addSubstitute, loadScriptsOf, untilExec } from './rewrite.ts';
-import { addClientWait, addDurableWaits, canPrecedeWait } from './waits.ts';
+import { addClientWait, canPrecedeWait } from './waits.ts';
 
 /** Bounds the memory for a client that sends ever new command names. */
 const maxLookups = 200;

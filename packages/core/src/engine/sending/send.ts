@@ -4,6 +4,7 @@ import type { Request } from '../protocol/request.ts';
 import { isSentAlone } from '../recovery/resend-limits.ts';
 import { replicaConnection, type Engine, type Reads } from '../state.ts';
 import { sendCommands } from './commands.ts';
+import { repeatsWaits } from './durable-waits.ts';
 import { awaitsSubscribers } from './publish-delay.ts';
 import { goesToReplica, isIndependent, passesWriteHold } from './routing.ts';
 import { awaitsReply, needsReply, waitForReply } from './silence.ts';
@@ -102,8 +103,11 @@ function takeBatch(
     bytes += request.size;
     if (isAlone || request.command.kind === 'quit') break;
   }
-  if (wantsConfirmation(engine, connection))
-    engine.requests.requeue(requests.splice(confirmableCount(connection, requests)));
+  const isConfirming = wantsConfirmation(engine, connection);
+  if (isConfirming || repeatsWaits(engine, connection)) {
+    const count = confirmableCount(connection, requests, isConfirming && !isDrained(connection));
+    engine.requests.requeue(requests.splice(count));
+  }
   return requests;
 }
 

@@ -1,6 +1,5 @@
 import type { Query } from '../../auth/permissions.ts';
-import type { ParsedDurable } from '../../options/client.ts';
-import { createExchange, errorOf, type Confirmation, type Exchange } from '../exchange.ts';
+import { errorOf, type Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import { createRequest, type Request } from '../protocol/request.ts';
 import { acceptsInternal, addInternal, isDenied, type Draft } from './batch.ts';
@@ -50,30 +49,7 @@ export function addClientWait(draft: Draft, request: Request): Exchange {
   return exchange;
 }
 
-/** Inserts the fewest `WAIT` commands that cover all writes of a batch. */
-export function addDurableWaits(draft: Draft, durable: ParsedDurable): void {
-  if (draft.session.mode === 'passthrough') return;
-  const { exchanges } = draft;
-  const lastOutside = draft.session.transaction
-    ? exchanges.findLastIndex(({ session }) => !session.transaction)
-    : -1;
-  let writes: Exchange[] = [];
-  const confirm = (): void => {
-    if (writes.length > 0) addWait(draft, writes, durable);
-    writes = [];
-  };
-  draft.exchanges = [];
-  for (const [index, exchange] of exchanges.entries()) {
-    const { kind, isBlocking } = exchange.sent.command;
-    const isOutside = !exchange.session.transaction;
-    if (isOutside && (index === lastOutside || isBlocking || !canPrecedeWait(exchange.sent))) confirm();
-    draft.exchanges.push(exchange);
-    if (isClientWrite(exchange) && (isOutside || kind === 'exec')) writes.push(exchange);
-  }
-  confirm();
-}
-
-function isClientWrite({ sent, onReply }: Exchange): boolean {
+export function isClientWrite({ sent, onReply }: Exchange): boolean {
   return sent.command.effect === 'write' && !onReply;
 }
 
@@ -81,55 +57,8 @@ export function canPrecedeWait({ command }: Request): boolean {
   return !['quit', 'subscription', 'monitor', 'reset', 'client', 'invalid'].includes(command.kind);
 }
 
-function addWait(
-  draft: Draft,
-  writes: readonly Exchange[],
-  { replicas: wanted, timeoutMs }: ParsedDurable,
-): void {
-  const { engine, connection } = draft;
-  const replicas = wanted === 'all' ? Math.max(1, engine.facts.topology().promotableReplicas ?? 1) : wanted;
-  const durable: { confirmation: Confirmation } = { confirmation: { status: 'pending' } };
-  const fail = (reason: string): void => void (durable.confirmation = { status: 'failed', reason });
-  for (const write of writes) write.durable = durable;
-  connection.lastDurable = durable;
-  const need = needForNoOp(draft, writes);
-  if (need !== 'none')
-    insert(draft, replicatedNoOp, (text) => {
-      const failure = noOpFailure(draft, text);
-      if (failure !== undefined && need === 'required') fail(failure);
-    });
-  insert(draft, createRequest(['WAIT', `${replicas}`, `${Math.ceil(timeoutMs)}`]), (text) => {
-    if (engine.inherited === 'writes in doubt') engine.inherited = 'session';
-    if (durable.confirmation.status !== 'pending') return;
-    const count = Number(text.slice(1));
-    if (text.startsWith('-')) fail(`WAIT failed: ${text.slice(1).trim()}`);
-    else if (count >= replicas) durable.confirmation = { status: 'confirmed' };
-    else
-      fail(
-        `${count} of ${replicas} replicas confirmed it within ${timeoutMs} ms. Check the replicas and the \`durable\` option`,
-      );
-  });
-}
-
-/** `optional`: the application may be retrying a write that was in doubt on any other connection. */
-function needForNoOp(
-  { engine, connection }: Draft,
-  writes: readonly Exchange[],
-): 'required' | 'optional' | 'none' {
-  if (writes.some(({ sent }) => sent.command.isBlocking)) return 'required';
-  const mayHaveRun =
-    engine.inherited === 'writes in doubt' || writes.some(({ request }) => request.retry?.attempts);
-  if (mayHaveRun) return 'required';
-  return connection.denied.has('publish') ? 'none' : 'optional';
-}
-
-/** Unlike `addInternal()`, this does not affect the prediction, which is already past this position. */
-function insert(draft: Draft, request: Request, onReply: (text: string) => void): void {
-  const session = draft.exchanges.at(-1)?.session ?? draft.session;
-  draft.exchanges.push({ ...createExchange(request, draft.batch, session), onReply });
-}
-
-function noOpFailure(draft: Draft, reply: string): string | undefined {
+/** Records the reply to {@link replicatedNoOp}. Returns why it has failed, if it has. */
+export function noOpFailure(draft: Draft, reply: string): string | undefined {
   if (!reply.startsWith('-')) {
     draft.connection.waitCoversEarlierWrites = true;
     return undefined;
