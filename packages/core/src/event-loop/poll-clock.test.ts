@@ -108,16 +108,36 @@ test.each(['once', 'again'])('the clock advances by itself only while it is refr
   expect(polledThrough()).toBe(last);
 });
 
-test('on Deno, the clock advances only after as many iterations as a poll can take', async () => {
+async function onDeno(): Promise<{ readonly advancePollClock: typeof advancePollClock }> {
   vi.resetModules();
   vi.doMock('../runtime.ts', () => ({ isDeno: true, isNode: false }));
   onTestFinished(() => {
     vi.doUnmock('../runtime.ts');
     vi.resetModules();
   });
-  const copy = await import('./poll-clock.ts');
+  return await import('./poll-clock.ts');
+}
+
+test('on Deno, the clock advances only after as many iterations as a poll can take', async () => {
+  const copy = await onDeno();
   const onAdvance = vi.fn<() => void>();
   copy.advancePollClock(onAdvance);
+  for (let i = 0; i < 61; i++) await new Promise(setImmediate);
+  expect(onAdvance).not.toHaveBeenCalled();
+  await expect.poll(() => onAdvance.mock.calls.length).toBe(1);
+});
+
+test('on Deno, that also holds after a callback has thrown', async () => {
+  const copy = await onDeno();
+  const thrown = Promise.withResolvers<unknown>();
+  process.setUncaughtExceptionCaptureCallback(thrown.resolve);
+  onTestFinished(() => process.setUncaughtExceptionCaptureCallback(null));
+  const onAdvance = vi.fn<() => void>();
+  copy.advancePollClock(() => {
+    throw new Error('from a listener');
+  });
+  copy.advancePollClock(onAdvance);
+  await thrown.promise;
   for (let i = 0; i < 61; i++) await new Promise(setImmediate);
   expect(onAdvance).not.toHaveBeenCalled();
   await expect.poll(() => onAdvance.mock.calls.length).toBe(1);

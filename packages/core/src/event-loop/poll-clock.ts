@@ -126,8 +126,9 @@ function advance(): void {
       waiters.delete(callback);
       callback();
     }
-  } finally {
+  } catch (error) {
     // A callback can throw, because it may run the application's listeners.
-    if (waiters.size > 0) scheduled ??= immediate(advance);
+    if (waiters.size > 0) advancePollClock();
+    throw error;
   }
 }
