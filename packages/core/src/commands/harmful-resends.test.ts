@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { harmfulResends } from './harmful-resends.ts';
 
 /** The keys in these rows are `a`, `b` and `c`. */
@@ -10,6 +10,7 @@ test.each([
   ['get a, get b, set a 1, set a 2', 'get b, set a 1, set a 2'],
   ['mget a b, setex b 60 1', 'setex b 60 1'],
   ['scan 0, set a 1', 'set a 1'],
+  ['xinfo stream a, object encoding b, xadd a * f 1', 'object encoding b'],
   ['expire a 60, set a 1', 'set a 1'],
   ['setex a 60 1, expire a 60, expire a 60', 'setex a 60 1, expire a 60, expire a 60'],
   ['expire a 60, set a 1, expire a 60', 'set a 1, expire a 60'],
@@ -32,4 +33,13 @@ test.each([
   });
   const harmful = harmfulResends(commands);
   expect(commands.flatMap((one) => (harmful.has(one) ? [] : one.line)).join(', ')).toBe(resent);
+});
+
+test('a command with very many keys may have changed any key, and is not asked for them', () => {
+  const keys = Array.from({ length: 150_000 }, (_, at) => `key${at}`);
+  const getKeys = vi.fn<() => string[]>(() => keys);
+  const read = { name: 'get', args: ['a'], getKeys: () => ['a'] };
+  const script = { name: 'eval', args: ['script', keys.length, ...keys], getKeys };
+  expect(harmfulResends([read, script]).size).toBe(2);
+  expect(getKeys).not.toHaveBeenCalled();
 });

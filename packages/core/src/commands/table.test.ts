@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { idempotent, others, reads } from './server-commands.ts';
 import { classifyServerError } from './server-errors.ts';
 import { commandInfo, learnCommand } from './table.ts';
 
@@ -21,6 +22,20 @@ test.each([
   expect(commandInfo(name)).toMatchObject({ name: name.toLowerCase(), effect, isBlocking, isKnown: true });
 });
 
+/** The commands that change no data, and whose reply is about a server or a connection. */
+const unrelatedToData = `
+  acl asking auth backup bgrewriteaof bgsave client command commandlog config debug discard echo failover hello hotkeys
+  info lastsave latency module monitor multi pfselftest ping psubscribe psync publish pubsub punsubscribe quit readonly
+  readwrite replconf replicaof reset role save script select shutdown slaveof slowlog spublish ssubscribe subscribe
+  sunsubscribe sync time unsubscribe unwatch wait waitaof watch`;
+
+const namesIn = (list: string): string[] => list.trim().split(/\s+/).toSorted();
+
+test('every other command that changes no data reads it, so that its reply is checked', () => {
+  const unchecked = namesIn(reads + idempotent + others).filter((name) => !commandInfo(name).readsData);
+  expect(unchecked).toEqual(namesIn(unrelatedToData));
+});
+
 test.each([
   ['one.get', '*1\r\n+readonly', 'read'],
   ['one.set', '*1\r\n+write', 'write'],
@@ -30,7 +45,11 @@ test.each([
   learnCommand(name, '*1\r\n$-1\r\n');
   expect(commandInfo(name)).toMatchObject({ effect: 'write', isKnown: false });
   learnCommand(name, `*1\r\n*3\r\n$${name.length}\r\n${name}\r\n:2\r\n${flags}\r\n`);
-  expect(commandInfo(name.toUpperCase())).toMatchObject({ effect, isKnown: true });
+  expect(commandInfo(name.toUpperCase())).toMatchObject({
+    effect,
+    readsData: effect !== 'write',
+    isKnown: true,
+  });
 });
 
 test.each([

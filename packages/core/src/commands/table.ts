@@ -36,6 +36,8 @@ export interface CommandInfo {
   readonly name: string;
   readonly effect: Effect;
   readonly kind: CommandKind;
+  /** Whether it changes no data, but its reply depends on the data. That reply can be stale, or show a later write. */
+  readonly readsData: boolean;
   /** Whether the command can block, like `BLPOP`. */
   readonly isBlocking: boolean;
   /** `false` if the command is not in the table. It is treated as a write until `COMMAND INFO` has described it. */
@@ -62,6 +64,9 @@ const moduleCommands: Readonly<Record<string, Effect>> = {
   'ft.config': 'other',
   'ts.read': 'other',
 };
+
+/** The commands that read data, but stay on the master. */
+const masterReads = new Set(split(`${stateful.scan} arscan memory object ts.read xinfo xread`));
 
 const kinds = new Map(
   Object.entries(stateful).flatMap(([kind, names]) =>
@@ -95,16 +100,28 @@ export function learnCommand(name: string, reply: string): void {
   const isRead = has('readonly') && !has('write');
   // Module reads that block or use a server-specific cursor must not be routed to a replica.
   const staysOnMaster = has('blocking') || /scan|cursor|aggregate/.test(name);
-  add(name, isRead ? (staysOnMaster ? 'other' : 'read') : 'write', has('blocking'));
+  add(name, isRead ? (staysOnMaster ? 'other' : 'read') : 'write', has('blocking'), isRead);
 }
 
-function add(name: string, effect: Effect, isBlocking: boolean): void {
-  const info = { name, effect, kind: kinds.get(name) ?? 'data', isBlocking, isKnown: true };
+function add(
+  name: string,
+  effect: Effect,
+  isBlocking: boolean,
+  readsData: boolean = effect === 'read' || masterReads.has(name),
+): void {
+  const info = { name, effect, kind: kinds.get(name) ?? 'data', readsData, isBlocking, isKnown: true };
   table.set(name, info).set(name.toUpperCase(), info);
 }
 
 function unknown(name: string): CommandInfo {
-  return { name, effect: 'write', kind: kinds.get(name) ?? 'data', isBlocking: false, isKnown: false };
+  return {
+    name,
+    effect: 'write',
+    kind: kinds.get(name) ?? 'data',
+    readsData: false,
+    isBlocking: false,
+    isKnown: false,
+  };
 }
 
 function split(names: string): string[] {

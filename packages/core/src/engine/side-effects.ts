@@ -1,4 +1,3 @@
-import { readsData } from '../commands/harmful-resends.ts';
 import { isServerControl } from '../commands/server-controls.ts';
 import { errorOf, type Exchange } from './exchange.ts';
 import { subcommandOf, type Request } from './protocol/request.ts';
@@ -41,7 +40,7 @@ export function mayHaveWritten(exchange: Exchange): boolean {
 /** Whether the reply depends on the server's data. That includes the error of a write, such as `WRONGTYPE`. */
 export function dependsOnData({ sent: { command }, session }: Exchange): boolean {
   if (session.transaction) return command.kind === 'exec' && command.effect === 'write';
-  return command.effect === 'write' || readsData(command);
+  return command.effect === 'write' || command.readsData;
 }
 
 /** Whether an earlier attempt has run on the former master, so that it takes effect if the promotion is undone. */

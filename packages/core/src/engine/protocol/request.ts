@@ -66,7 +66,14 @@ const maxNameLength = 64;
 const headLength = 32 + maxNameLength;
 const truncated = -1;
 const malformed = -2;
-const invalid: CommandInfo = { name: '', effect: 'other', kind: 'invalid', isBlocking: false, isKnown: true };
+const invalid: CommandInfo = {
+  name: '',
+  effect: 'other',
+  kind: 'invalid',
+  readsData: false,
+  isBlocking: false,
+  isKnown: true,
+};
 
 /**
  * Parses the RESP or inline command at offset `from`, as Redis does. A blank line or empty array has the name `''`.

@@ -155,20 +155,16 @@ function evidenceOf(
 ): Evidence {
   const replica = replicaConnection(engine);
   const fromReplica = new Set(unsettled(replica));
-  const sourceOf = (exchange: Exchange): Connection | undefined =>
-    fromReplica.has(exchange) ? replica : main;
   return {
     isSafe: (exchange) =>
       main !== undefined &&
       exchange.reply !== undefined &&
       !isUnconfirmed(main, exchange) &&
       checkReply(engine, main, exchange.reply.readAt),
-    wasSentInTime(exchange) {
-      const connection = sourceOf(exchange);
-      return connection !== undefined && checkRead(engine, connection, exchange.batch);
-    },
+    wasSentInTime: (exchange) =>
+      main !== undefined && !fromReplica.has(exchange) && checkRead(engine, main, exchange.batch),
     isRefused(exchange) {
-      const connection = sourceOf(exchange);
+      const connection = fromReplica.has(exchange) ? replica : main;
       return connection !== undefined && willResend(engine, connection, exchange);
     },
     wasSilent,

@@ -1,4 +1,3 @@
-import { readsData } from '../../commands/harmful-resends.ts';
 import type { CommandKind } from '../../commands/table.ts';
 import type { Connection } from '../connection.ts';
 import type { Batch } from '../exchange.ts';
@@ -36,8 +35,7 @@ export function hasStalledRecently({ now, facts }: Engine, { flow }: Connection)
 
 /** To be called for each batch of the client, before {@link planOffsets}. */
 export function recordLateRead(connection: Connection, batch: Batch, requests: readonly Request[]): void {
-  if (batch.isLate && requests.some(({ command }) => readsData(command)))
-    connection.lateReadAt = batch.sentAt;
+  if (batch.isLate && requests.some(({ command }) => command.readsData)) connection.lateReadAt = batch.sentAt;
 }
 
 /** Decides how to divide a batch that has a write. Returns `undefined` if it gets no offsets. */

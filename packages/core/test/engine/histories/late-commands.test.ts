@@ -234,6 +234,87 @@ test.each<[title: string, options: TestOptions, history: string]>([
     poll`,
   ],
   [
+    'a late read keeps its reply if a later read was sent in time, so that the answers stay in order',
+    { inFlight: 'resend', comparesKeys: true, isResendable: (name) => name === 'get' },
+    `
+    open A
+      connected
+    set isPromotionExpected
+    stall 60
+    client: GET a
+      to A: GET a
+    poll
+    client: GET a
+      to A: GET a
+    client: INCR z
+      to A: INFO, INCR z, INFO
+    pass 30
+    hold A 10
+    stall 1200
+    promote A B 20
+      dial
+    A: $3|old|$3|old
+    poll
+    pass 200
+      half-close A
+    pass 3000
+      close A
+      to client: $3|old|$3|old|-IN_DOUBT`,
+  ],
+  [
+    'a late pop that has timed out keeps its reply if the write behind it was sent in time',
+    {},
+    `
+    open A
+      connected
+    stall 60
+    client: BLPOP q 1
+      to A: BLPOP q 1
+    poll
+    client: INCR n
+      to A: INCR n
+    stall 3000
+    promote A B 20
+      dial
+    A: *-1|:1
+      to A: INFO
+    A: info(30)
+      close A
+      to client: *-1|-IN_DOUBT`,
+  ],
+  [
+    'a late read keeps its reply if the write behind it was answered before the promotion',
+    { durable: { replicas: 1, timeoutMs: 5000 } },
+    `
+    open A
+      connected
+    stall 60
+    client: INCR a, GET b, INCR c
+      to A: INFO, INCR a, GET b, INCR c, INFO, PUBLISH, WAIT 1 5000
+    poll
+    A: info(10)|:1|$1|x|:1|info(15)|:0
+    pass 1000
+    hold A 10
+    pass 1000
+    promote A B 20
+      dial
+    pass 3000
+      close A
+      to client: -IN_DOUBT|$1|x|-IN_DOUBT`,
+  ],
+  [
+    'a write behind a late read also gets offsets outside the short path',
+    {},
+    `
+    open A
+      connected
+    stall 60
+    client: SELECT 1, GET a
+      to A: SELECT 1, GET a
+    client: DEL a
+      to A: INFO, DEL a, INFO`,
+  ],
+  [
     'a write gets no offsets once a poll has followed the late read',
     {},
     `
@@ -539,6 +620,50 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INFO, INCR a, INFO`,
   ],
   [
+    'after the end of the input, a late write has as long as a queued one to reach the new master',
+    {},
+    `
+    open A
+      connected
+    stalled
+    stall 200
+    client: INCR a
+      to A: INFO, INCR a, INFO
+    end
+    A: info(20)|:1|info(30)
+    hold A -1
+    poll
+    pass 1000
+    promote A B 20
+      dial
+      close A
+    pass 3999
+    open B
+      moved
+      to B: INFO, INCR a, INFO`,
+  ],
+  [
+    'that time counts from the end of the input, and not from the move',
+    {},
+    `
+    open A
+      connected
+    stalled
+    stall 200
+    client: INCR a
+      to A: INFO, INCR a, INFO
+    end
+    A: info(20)|:1|info(30)
+    hold A -1
+    poll
+    pass 1000
+    promote A B 20
+      dial
+      close A
+    pass 4000
+      closed, 0 of 1 unsent`,
+  ],
+  [
     'a late write does not run long after the end of the input',
     {},
     `
@@ -657,5 +782,33 @@ test.each<[title: string, options: TestOptions, history: string]>([
   ],
 ])('%s', (_, options, history) => {
   const { actual, expected } = runHistory(history, options);
+  expect(actual).toBe(expected);
+});
+
+test.each([
+  'SCAN 0',
+  'XREAD STREAMS a 0',
+  'XINFO STREAM a',
+  'OBJECT FREQ a',
+  'MEMORY USAGE a',
+  'ARSCAN a 0 1',
+  'TS.READ a',
+])('a late %s is resent after a move', (command) => {
+  const history = `
+    open A
+      connected
+    stall 2000
+    client: ${command}
+      to A: ${command}
+    A: *0
+    hold A -1
+    poll
+    move A
+      dial
+      close A
+    open B
+      moved
+      to B: ${command}`;
+  const { actual, expected } = runHistory(history, {});
   expect(actual).toBe(expected);
 });
