@@ -83,6 +83,8 @@ export interface Connection {
   readonly readCheck: ReplyCheck;
   /** When the last late batch with a read was sent. */
   lateReadAt: number;
+  /** Once the connection has ended: the commands up to this sequence number keep their replies without a further check. */
+  lastKept: number;
   lastReadAt: number;
   /** While the queue waits for a reply (`sending/silence.ts`): `lastReadAt` when that began. */
   silentSince: number | undefined;
@@ -130,6 +132,7 @@ export function createConnection(dial: Dial): Connection {
     replyCheck: new ReplyCheck(),
     readCheck: new ReplyCheck(),
     lateReadAt: -Infinity,
+    lastKept: -Infinity,
     lastReadAt: -Infinity,
     silentSince: undefined,
     closedAt: undefined,
@@ -170,6 +173,12 @@ export function isIdle({ reader }: Connection): boolean {
 /** Whether the client has received everything that it can expect from the connection. */
 export function isDrained(connection: Connection | undefined): boolean {
   return !connection || (isIdle(connection) && connection.reader.messages.length === 0);
+}
+
+/** The size of the messages that were read, but not passed on. */
+export function heldBackBytes(connection: Connection | undefined): number {
+  const messages = connection?.reader.messages;
+  return messages?.length ? messages.toArray().reduce((sum, { length }) => sum + length, 0) : 0;
 }
 
 /** Whether the oldest command in flight is a blocking command of the client that has no reply yet. */

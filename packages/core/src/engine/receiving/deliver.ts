@@ -13,6 +13,7 @@ import { queuedCommands } from '../session/transaction.ts';
 import { isAnsweredWrite } from '../session/unconfirmed-writes.ts';
 import { acknowledgesWrite, dependsOnData, mayHaveWritten, repeatsLateWrite } from '../side-effects.ts';
 import { mainConnection, replicaConnection, type Engine } from '../state.ts';
+import { awaitsNextPart, endPart, maxPartBytes } from './backlog.ts';
 import { checkRead, checkReply } from './check-reply.ts';
 import { handleRefusal } from './refusals.ts';
 
@@ -27,6 +28,8 @@ const maxBufferedMs = 25;
 
 /** Moves messages to the output in order, up to the first one that must be held back. */
 export function deliverReplies(engine: Engine): void {
+  if (awaitsNextPart(engine)) return;
+  let bytes = 0;
   for (let connection = nextSource(engine); connection; connection = nextSource(engine)) {
     const { messages } = connection.reader;
     const reply = messages.peek();
@@ -36,6 +39,8 @@ export function deliverReplies(engine: Engine): void {
       return;
     if (!mayDeliver(engine, connection, reply)) return;
     if (!reply.isComplete) return forwardPartial(engine, reply);
+    if (bytes >= maxPartBytes) return endPart(engine);
+    bytes += reply.length;
     messages.shift();
     deliver(engine, reply);
     if (exchange) engine.answered++;
@@ -91,6 +96,7 @@ function mayDeliver(engine: Engine, connection: Connection, { exchange, readAt }
   // Any message in passthrough mode may be the acknowledgement of a write.
   if (!exchange)
     return connection.reader.confirmed.mode !== 'passthrough' || checkReply(engine, connection, readAt);
+  if (exchange.sequence <= connection.lastKept) return true;
   if (!mayHaveWritten(exchange) && !repeatsLateWrite(exchange))
     return !dependsOnData(exchange) || checkRead(engine, connection, exchange.batch);
   if (!checkReply(engine, connection, readAt) || exchange.durable?.confirmation.status === 'pending')

@@ -29,6 +29,14 @@ export function hasUnknownOutcome(engine: Engine, main: Connection, findings: Fi
   return outcomesOf(unsettled(main), evidenceOf(engine, main, findings)).some(isInDoubt);
 }
 
+/** Lets the first replies pass, up to the first command that has not provably run. {@link settle} would deliver them too. */
+export function releaseKeptReplies(engine: Engine, main: Connection, findings: Findings): void {
+  for (const { exchange, outcome } of outcomesOf(unsettled(main), evidenceOf(engine, main, findings))) {
+    if (outcome !== 'has-run') return;
+    main.lastKept = exchange.sequence;
+  }
+}
+
 /**
  * Delivers, rejects or requeues every command whose reply the client has not received. Returns whether the stream can
  * continue. If not, commands in doubt are requeued without a reply, and the client library decides about them.

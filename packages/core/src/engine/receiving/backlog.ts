@@ -1,0 +1,23 @@
+import type { Engine } from '../state.ts';
+
+/*
+ * A client decodes all that it gets before the application can release any of it. So replies that were held back are passed
+ * on in parts, with an I/O poll between them, as if they came from a socket.
+ */
+
+/** Twice what Node.js reads from a socket in one poll, so that a backlog shrinks while further replies arrive. */
+export const maxPartBytes: number = 4 * 1024 * 1024;
+
+/** Call this if a further reply could follow a full part. */
+export function endPart(engine: Engine): void {
+  engine.lastPartAt = engine.facts.polledThrough();
+  engine.effects.push({ type: 'poll' });
+}
+
+/** Whether a backlog waits for a poll. `wake` follows. */
+export function awaitsNextPart(engine: Engine): boolean {
+  if (engine.lastPartAt === undefined) return false;
+  if (engine.facts.polledThrough() > engine.lastPartAt) engine.lastPartAt = undefined;
+  else endPart(engine);
+  return engine.lastPartAt !== undefined;
+}
