@@ -192,6 +192,10 @@ const readAfterFreeze = (client: ClientSetup['client']): Finding =>
   });
 
 export const streamReadAfterFreeze: Finding = readAfterFreeze('stream');
+export const loneReadAfterFreeze: Finding = {
+  ...streamReadAfterFreeze,
+  writers: [{ ...stream, everyMs: 80, isReader: true }],
+};
 export const factoryReadAfterFreeze: Finding = readAfterFreeze('factory');
 
 export const findings = (seed: number): Readonly<Record<string, Finding>> => ({

@@ -10,6 +10,7 @@ import {
   durableStartInFailover,
   factoryReadAfterFreeze,
   lateAnnouncement,
+  loneReadAfterFreeze,
   longStall,
   otherReplicaReturns,
   promotedReplicaReturns,
@@ -40,7 +41,8 @@ export interface Mutant {
   readonly seed?: number;
 }
 
-const { step, Followers, SendCheck, outcomesOf, awaitsAnnouncement } = realSubject;
+const { step, Followers, SendCheck, mayDeliverRuns, outcomesOf, actionsFor, awaitsAnnouncement } =
+  realSubject;
 
 type Step = typeof step;
 
@@ -642,6 +644,31 @@ export const mutants: readonly Mutant[] = [
     kind: 'planned',
     fixed: streamReadAfterFreeze,
     subject: { ...realSubject, checkRead: () => true },
+  },
+  {
+    what: 'a stream does not check a late read on the short path',
+    breaks: 'no read is stale',
+    kind: 'planned',
+    fixed: loneReadAfterFreeze,
+    subject: {
+      ...realSubject,
+      mayDeliverRuns: (engine, connection, first) =>
+        (!first.hasWrite && connection.shortPath.runs.length === 1) ||
+        mayDeliverRuns(engine, connection, first),
+    },
+  },
+  {
+    what: 'a move resends a read in front of one that keeps its reply',
+    breaks: 'reads stay in order',
+    kind: 'planned',
+    subject: {
+      ...realSubject,
+      actionsFor(...args) {
+        const planned = actionsFor(...args);
+        const read = planned.find(({ exchange }) => exchange.sent.command.readsData);
+        return planned.map((one) => (one === read ? { ...one, action: 'resend' } : one));
+      },
+    },
   },
   {
     what: 'a client factory does not check a late call',

@@ -40,6 +40,7 @@ export const invariants = [
   'no write is lost',
   'a write runs once',
   'no read is stale',
+  'reads stay in order',
   'only a pause',
   'every write gets a reply',
 ] as const;

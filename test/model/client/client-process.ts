@@ -129,6 +129,11 @@ export class ClientProcess {
     return this.#clock.now;
   }
 
+  /** Blocks the event loop, as the application's own work does. */
+  work(ms: number): void {
+    this.#stop(ms);
+  }
+
   stall(stall: Stall): void {
     this.#armed.push({ stall, left: stall.place === 'idle' ? 0 : stall.skip });
   }

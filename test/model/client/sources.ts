@@ -1,6 +1,7 @@
 import { SendCheck } from '../../../packages/core/src/connection/send-check.ts';
 import { checkRead } from '../../../packages/core/src/engine/receiving/check-reply.ts';
-import { outcomesOf } from '../../../packages/core/src/engine/recovery/plan.ts';
+import { actionsFor, outcomesOf } from '../../../packages/core/src/engine/recovery/plan.ts';
+import { mayDeliverRuns } from '../../../packages/core/src/engine/short-path/receive.ts';
 import { Followers } from '../../../packages/core/src/resolver/followers.ts';
 import { nextDeadline, step } from '../../../packages/core/src/topology/decisions.ts';
 import { isHandedOver, isHandoverPending } from '../../../packages/core/src/topology/holds/handover.ts';
@@ -30,7 +31,9 @@ export const subject: {
   isHandoverPending: typeof isHandoverPending;
   awaitsAnnouncement: typeof awaitsAnnouncement;
   checkRead: typeof checkRead;
+  mayDeliverRuns: typeof mayDeliverRuns;
   outcomesOf: typeof outcomesOf;
+  actionsFor: typeof actionsFor;
   Followers: typeof Followers;
   SendCheck: typeof SendCheck;
 } = {
@@ -43,7 +46,9 @@ export const subject: {
   isHandoverPending,
   awaitsAnnouncement,
   checkRead,
+  mayDeliverRuns,
   outcomesOf,
+  actionsFor,
   Followers,
   SendCheck,
 };

@@ -1,3 +1,4 @@
+import { nextTick } from 'node:process';
 import { createClient, type ClientSetup, type Environment, type Send } from './clients.ts';
 import type { Deployment } from '../servers/deployment.ts';
 import type { Random } from '@switchmaster/test-support/random';
@@ -8,6 +9,11 @@ export interface WriterSetup extends ClientSetup {
   readonly burst: number;
   /** How many writes follow, each after the reply to the one before. */
   readonly chain: number;
+  /**
+   * Whether it only reads around a failover, and does other work after each read. Such a read takes the engine's short path,
+   * and its reply can be read before older events.
+   */
+  readonly isReader?: boolean;
 }
 
 export interface Write {
@@ -26,6 +32,7 @@ export type Read = Pick<Write, 'tag' | 'writer' | 'calledAt' | 'reply' | 'replie
 
 const sparseEveryMs = 400;
 const maxPending = 100;
+const workMs = 2;
 
 /** A part of the application. It appends unique tags to one list, may read it, and records what it is told. */
 export class Writer {
@@ -55,8 +62,8 @@ export class Writer {
     this.#client = { send: createClient(this.setup, environment), process: environment.process };
   }
 
-  /** Writes now, and from now on. */
-  start(): void {
+  /** Writes now, and from now on. `wasDense` tells a reader that a stall has delayed its call. */
+  start(wasDense: boolean = false): void {
     const { process } = this.#client ?? {};
     if (process === undefined || this.#isStopped) return;
     const { everyMs, burst, chain } = this.setup;
@@ -64,6 +71,7 @@ export class Writer {
     const delayMs = (isDense ? everyMs : sparseEveryMs) * (0.5 + this.#random.fraction());
     const count = isDense && this.#random.oneIn(5) ? burst : 1;
     const send = (): void => {
+      if (this.setup.isReader && (isDense || wasDense)) return this.#readAndWork(process);
       if (this.#readsNow()) {
         void this.#read();
         if (this.#random.oneIn(2)) return;
@@ -73,7 +81,7 @@ export class Writer {
     };
     if (this.#pending < maxPending) void (this.#random.oneIn(3) ? process.startImmediate(send) : send());
     this.#stopTimer();
-    const timer = process.startTimer(() => this.start(), delayMs);
+    const timer = process.startTimer(() => this.start(isDense), delayMs);
     this.#stopTimer = () => process.timers.delete(timer);
   }
 
@@ -83,6 +91,12 @@ export class Writer {
 
   #readsNow(): boolean {
     return this.#alsoReads && this.#random.oneIn(2);
+  }
+
+  #readAndWork(process: Environment['process']): void {
+    void this.#read();
+    // The stream sends the read at the end of the tick.
+    nextTick(() => process.work(workMs));
   }
 
   async #read(): Promise<void> {

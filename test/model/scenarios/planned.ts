@@ -8,6 +8,7 @@ import {
   type Arbitraries,
 } from './arbitraries.ts';
 import type { Stall } from '../client/client-process.ts';
+import type { WriterSetup } from '../client/writer.ts';
 import { selectReplica } from '../servers/failover.ts';
 import type { Geography } from '../base/network.ts';
 import type { Sentinel } from '../servers/sentinel.ts';
@@ -142,7 +143,7 @@ const failovers = (afterMs: fc.Arbitrary<number>): fc.Arbitrary<PlannedFailover>
 /** With long intervals, nothing wakes an idle process, and reports get old. */
 const rarely = (ms: number): fc.Arbitrary<number | undefined> => sometimes(2, fc.constant(ms), undefined);
 
-export const plannedHistories: fc.Arbitrary<PlannedHistory> = fc.record({
+const anyHistory: fc.Arbitrary<PlannedHistory> = fc.record({
   ...baseHistory(
     {
       nodes: fc.constantFrom(3, 3, 2),
@@ -202,6 +203,33 @@ export const plannedHistories: fc.Arbitrary<PlannedHistory> = fc.record({
   ),
   writersRead: fc.boolean(),
 });
+
+/** A stall while the process waits for I/O, which it cannot notice before its next command. */
+const freeze = fc.record({ ...stallUnaware, place: fc.constant('idle' as const) });
+
+const reader: WriterSetup = {
+  client: 'stream',
+  resends: false,
+  reconnects: true,
+  everyMs: 80,
+  burst: 1,
+  chain: 0,
+  isReader: true,
+};
+
+/** A late read on the short path needs several conditions at once, which would seldom coincide by chance. */
+function withFrozenReader(history: PlannedHistory, stall: PlannedStall & Moment): PlannedHistory {
+  return {
+    ...history,
+    process: { ...history.process, isPollOrdered: false },
+    writers: [...history.writers, reader],
+    failovers: history.failovers.map((one, at) => (at === 0 ? { ...one, stalls: [stall] } : one)),
+  };
+}
+
+export const plannedHistories: fc.Arbitrary<PlannedHistory> = fc
+  .tuple(anyHistory, sometimes(6, freeze, undefined))
+  .map(([history, stall]) => (stall ? withFrozenReader(history, stall) : history));
 
 export function plannedScript(simulation: Simulation, history: PlannedHistory): Script {
   checkSafeUntil(simulation);
