@@ -1,0 +1,109 @@
+import { createResolver, type DurableWriteOptions, type Resolver } from '@switchmaster/core';
+import { replicaWaitMs } from '@switchmaster/core/internal';
+import { createRedis, sentinelConnection } from '@switchmaster/ioredis';
+import { createClient, createClientPool, createSentinel } from '@switchmaster/node-redis';
+import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
+import { Redis } from 'ioredis';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+
+let cluster: Cluster;
+let master: ClusterNode;
+let resolver: Resolver;
+
+beforeAll(async () => {
+  cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
+  master = await cluster.master();
+  resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+});
+
+afterAll(async () => {
+  await resolver.close();
+  await cluster.stop();
+});
+
+type Durable = true | DurableWriteOptions;
+type Client = { incr(key: string): Promise<unknown> };
+
+const noRetryLimit = { maxRetriesPerRequest: null };
+const noTimeout = { commandOptions: { timeout: 0 } };
+
+function ioredis(client: Redis): Redis {
+  onTestFinished(() => void client.stream?.destroy());
+  onTestFinished(() => client.disconnect());
+  return client;
+}
+
+async function nodeRedis<Own extends { connect(): Promise<unknown>; destroy(): unknown }>(
+  client: Own,
+): Promise<Own> {
+  onTestFinished(async () => void (await client.destroy()));
+  await client.connect();
+  return client;
+}
+
+async function waitCount(): Promise<number> {
+  const stats = (await master.command('INFO', 'commandstats')) as string;
+  return Number(/cmdstat_wait:calls=(\d+)/.exec(stats)?.[1] ?? 0);
+}
+
+describe.each<[string, (durable: Durable) => Client | Promise<Client>]>([
+  ['createRedis()', (durable) => ioredis(createRedis(resolver, { durable, ...noRetryLimit }))],
+  [
+    "ioredis' duplicate()",
+    (durable) =>
+      ioredis(ioredis(createRedis(resolver, { durable, lazyConnect: true })).duplicate(noRetryLimit)),
+  ],
+  [
+    'sentinelConnection()',
+    (durable) => ioredis(new Redis({ ...sentinelConnection(resolver, { durable }), ...noRetryLimit })),
+  ],
+  ['createClient()', (durable) => nodeRedis(createClient(resolver, { durable, ...noTimeout }))],
+  ['createClientPool()', (durable) => nodeRedis(createClientPool(resolver, { durable, ...noTimeout }))],
+  [
+    'createSentinel()',
+    (durable) =>
+      nodeRedis(
+        createSentinel({
+          name: cluster.name,
+          sentinelRootNodes: [...cluster.sentinels],
+          durable,
+          ...noTimeout,
+        }),
+      ),
+  ],
+])('a client of %s without timeouts', (_, connect) => {
+  test('keeps waiting for a replica', async () => {
+    const client = await connect(true);
+    const before = await waitCount();
+    void client.incr('a').catch(() => {});
+    await eventually(async () => expect(await waitCount()).toBeGreaterThan(before + 1));
+  });
+
+  test('gives up after its own `timeoutMs`', async () => {
+    const client = await connect({ timeoutMs: 10 });
+    await expect(client.incr('a')).rejects.toMatchObject({ code: 'IN_DOUBT' });
+  });
+});
+
+test('a waiting write counts for its resolver until its stream closes', async () => {
+  const redis = ioredis(createRedis(resolver, { durable: true, ...noRetryLimit }));
+  await redis.get('a');
+  await eventually(() => expect(replicaWaitMs(resolver)).toBe(0));
+  void redis.incr('a').catch(() => {});
+  await eventually(() => expect(replicaWaitMs(resolver)).toBeGreaterThan(100));
+  redis.disconnect();
+  redis.stream.destroy();
+  expect(replicaWaitMs(resolver)).toBe(0);
+});
+
+test.each<[string, (redis: Redis) => Promise<unknown>]>([
+  ['command', (redis) => redis.incr('a')],
+  ['transaction', (redis) => redis.multi().incr('a').exec()],
+  ['script', (redis) => redis.eval("return redis.call('INCR', 'a')", 0)],
+])('a client without timeouts keeps reading after a refused %s', async (_, write) => {
+  await master.command('CONFIG', 'SET', 'min-replicas-to-write', 1);
+  onTestFinished(async () => void (await master.command('CONFIG', 'SET', 'min-replicas-to-write', 0)));
+  const redis = ioredis(createRedis(resolver, { durable: true, ...noRetryLimit }));
+  await expect(write(redis)).rejects.toThrow(/NOREPLICAS|EXECABORT/);
+  expect(await redis.get('missing')).toBeNull();
+});
