@@ -31,7 +31,6 @@ const FAILOVER_TESTS = [
   'packages/proxy/test/conformance',
   'packages/proxy/test/failover',
   'packages/cli/test/switchover.slow.test.ts',
-  'packages/cli/test/switchover-coordinated',
 ];
 const RUNTIME_TESTS = ['test/integration/runtime.slow.test.ts'];
 

@@ -9,7 +9,7 @@ import { config, healthySnapshot, info, infoRow, nodes, row, settings } from './
 type Change = Partial<NodeSnapshot>;
 
 const host = '10.0.0.2';
-const options = { to: { host, port: 6379 }, maxLagBytes: 10_000, coordinated: false };
+const options = { to: { host, port: 6379 }, maxLagBytes: 10_000 };
 const link = (ip: string, offset = 5000) => row({ ip, port: 6379, state: 'online', offset, lag: 0 });
 const byName = { replicates: { host: 'redis', port: 6379 } };
 const announcing = { ...byName, config: config({ 'replica-announce-ip': 'redis-2' }) };

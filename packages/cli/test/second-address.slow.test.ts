@@ -41,7 +41,7 @@ test("a replica that gets a second address is not promoted until the doctor's co
   const { name, sentinels } = cluster;
   const plan = {
     ...{ name, sentinels, master, candidate: replica, preferences: [], withoutConfigFile: [] },
-    ...{ downAfterOverride: undefined, downAfterMs: 20_000, coordinated: false },
+    ...{ downAfterOverride: undefined, downAfterMs: 20_000 },
   };
   using context = new SwitchoverContext(createServers({ name, sentinels, ...longTimeouts }), plan, {
     ...defaultLimits,

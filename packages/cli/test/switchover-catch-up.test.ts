@@ -16,7 +16,7 @@ test.each([
     const deployment = { name: 'mymaster', sentinels: [sentinel] };
     const plan = {
       ...{ ...deployment, master, masterAlias, candidate, preferences: [], withoutConfigFile: [] },
-      ...{ downAfterOverride: undefined, downAfterMs: 30_000, coordinated: false },
+      ...{ downAfterOverride: undefined, downAfterMs: 30_000 },
     };
     const limits = { ...defaultLimits, maxPauseMs: 30_000 };
     using context = new SwitchoverContext(createServers(deployment), plan, limits);

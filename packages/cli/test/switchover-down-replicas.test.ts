@@ -32,7 +32,7 @@ async function startLeader(replicas: readonly InstanceFields[], parallelSyncs = 
   const deployment = { name: 'mymaster', sentinels: [leader] };
   const plan = {
     ...{ ...deployment, master, candidate: master, preferences: [], withoutConfigFile: [] },
-    ...{ downAfterOverride: undefined, downAfterMs: 5000, coordinated: false },
+    ...{ downAfterOverride: undefined, downAfterMs: 5000 },
   };
   const limits = { ...defaultLimits, maxPauseMs: 5000 };
   const context = new SwitchoverContext(createServers({ ...deployment, ...longTimeouts }), plan, limits);

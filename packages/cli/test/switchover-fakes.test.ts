@@ -23,13 +23,13 @@ function infoReply(fields: Readonly<Record<string, string | number>>): string {
   return `$${text.length}\r\n${text}\r\n`;
 }
 
-async function startFakes({ coordinated = false, promotionCheckMs = 20_000 } = {}) {
+async function startFakes({ promotionCheckMs = 20_000 } = {}) {
   const master = await startFakeNode();
   const candidate = await startFakeNode({ role: 'replica', master });
   const other = await startFakeNode({ role: 'replica', master });
   const leader = await startFakeSentinel({ master });
   const peer = await startFakeSentinel({ master });
-  for (const command of ['multi', 'replicaof', 'exec', 'failover']) master.reply(command, '+OK\r\n');
+  for (const command of ['multi', 'replicaof', 'exec']) master.reply(command, '+OK\r\n');
   leader.reply('sentinel reset', ':1\r\n');
   const deployment = {
     name: 'mymaster',
@@ -37,7 +37,7 @@ async function startFakes({ coordinated = false, promotionCheckMs = 20_000 } = {
   };
   const plan = {
     ...{ ...deployment, master, candidate, preferences: [], withoutConfigFile: [] },
-    ...{ downAfterOverride: undefined, downAfterMs: 20_000, coordinated },
+    ...{ downAfterOverride: undefined, downAfterMs: 20_000 },
   };
   const limits = { ...defaultLimits, maxPauseMs: 5000, promotionCheckMs };
   const context = new SwitchoverContext(createServers({ ...deployment, ...longTimeouts }), plan, limits);
@@ -106,12 +106,6 @@ describe("the abort of a switchover's own failover", () => {
 });
 
 describe('a switchover that has started no failover', () => {
-  it('aborts none on the master', async () => {
-    await using fakes = await startFakes({ coordinated: true });
-    expect(await abortFailover(fakes.context)).toBe('no failover was started');
-    expect(fakes.wasSent('FAILOVER ABORT')).toBe(false);
-  });
-
   it('is rolled back before the query to a sentinel that hangs has timed out', async () => {
     await using fakes = await startFakes({ promotionCheckMs: 1 });
     await fakes.context.leader.request('PING');
@@ -141,17 +135,14 @@ describe('a switchover that has started no failover', () => {
     expect(await abortFailover(fakes.context)).toMatchObject({ outcome: 'promoted' });
   });
 
-  it.each([false, true])(
-    'keeps the data of the old master if someone else promotes the candidate (coordinated: %s)',
-    async (coordinated) => {
-      await using fakes = await startFakes({ coordinated });
-      fakes.candidate.promote();
-      fakes.peer.switchMaster(fakes.candidate);
-      await abortFailover(fakes.context);
-      await expect(demote(fakes.context)).rejects.toThrow(/may lack writes.*BGSAVE/);
-      expect(fakes.wasSent('REPLICAOF')).toBe(false);
-    },
-  );
+  it('keeps the data of the old master if someone else promotes the candidate', async () => {
+    await using fakes = await startFakes();
+    fakes.candidate.promote();
+    fakes.peer.switchMaster(fakes.candidate);
+    await abortFailover(fakes.context);
+    await expect(demote(fakes.context)).rejects.toThrow(/may lack writes.*BGSAVE/);
+    expect(fakes.wasSent('REPLICAOF')).toBe(false);
+  });
 });
 
 it.each([

@@ -32,7 +32,7 @@ async function switchOver(cluster: Cluster, { old, candidate }: Roles, maxPauseM
   const { name, sentinels } = cluster;
   const plan = {
     ...{ name, sentinels, master: old, candidate, preferences: [], withoutConfigFile: [] },
-    ...{ downAfterOverride: undefined, downAfterMs: 20_000, coordinated: false },
+    ...{ downAfterOverride: undefined, downAfterMs: 20_000 },
   };
   const limits = { ...defaultLimits, maxPauseMs, timingMs: 0, promotionCheckMs: 20_000, verifyMs: 100 };
   using context = new SwitchoverContext(createServers({ name, sentinels, ...longTimeouts }), plan, limits);

@@ -16,7 +16,7 @@ describe('a user without ACL DRYRUN', () => {
   });
   afterAll(() => cluster.stop());
 
-  async function reasonsFor(rules: string, coordinated = false): Promise<string[]> {
+  async function reasonsFor(rules: string): Promise<string[]> {
     const { name, sentinels, nodes } = cluster;
     const [master, candidate] = nodes;
     if (!master || !candidate) throw new Error('Expected two nodes.');
@@ -24,7 +24,7 @@ describe('a user without ACL DRYRUN', () => {
     const node = { username: 'ops', password: 'secret' };
     return await findMissingPermissions(createServers({ name, sentinels, ...longTimeouts, node }), {
       ...{ name, sentinels, master, candidate, preferences: [], withoutConfigFile: [] },
-      ...{ downAfterOverride: undefined, downAfterMs: 30_000, coordinated },
+      ...{ downAfterOverride: undefined, downAfterMs: 30_000 },
     });
   }
 
@@ -37,10 +37,6 @@ describe('a user without ACL DRYRUN', () => {
     expect(await reasonsFor(`+@all -acl ${rules}`)).toEqual([
       `the user lacks the ACL permission for ${command} on ${cluster.nodes[0]?.address}`,
     ]);
-  });
-
-  it('needs no REPLICAOF for a coordinated failover', async () => {
-    expect(await reasonsFor('+@all -acl -replicaof', true)).toEqual([]);
   });
 
   it('passes with the permissions, and the check changes nothing', async () => {

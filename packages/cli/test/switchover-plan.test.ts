@@ -13,7 +13,7 @@ import {
   withSecondAddress,
 } from './healthy-snapshot.ts';
 
-const options: SwitchoverOptions = { to: undefined, maxLagBytes: 1000, coordinated: false };
+const options: SwitchoverOptions = { to: undefined, maxLagBytes: 1000 };
 const master = { host: '10.0.0.1', port: 6379 };
 const first = { host: '10.0.0.2', port: 6379 };
 const second = { host: '10.0.0.3', port: 6379 };
@@ -128,19 +128,6 @@ describe('a plan', () => {
         ]),
         options,
         { sentinels: ['10.0.1.2', '10.0.1.3', '10.0.1.1'].map((host) => ({ host, port: 26_379 })) },
-      ],
-      [
-        'chooses a Valkey 9 leader for a coordinated failover',
-        surveyWith(healthy, [
-          aSentinel(1),
-          aSentinel(2, { info: infoRow({ valkey_version: '8.1.1' }) }),
-          aSentinel(3, { info: infoRow({ valkey_version: '9.1.2' }) }),
-        ]),
-        { ...options, coordinated: true },
-        {
-          coordinated: true,
-          sentinels: ['10.0.1.3', '10.0.1.1', '10.0.1.2'].map((host) => ({ host, port: 26_379 })),
-        },
       ],
       [
         'overrides down-after-milliseconds on one sentinel if none would demote the old master after a kill',
@@ -304,39 +291,6 @@ describe('a switchover is not safe', () => {
       options,
       [
         'no sentinel can lead a failover: all of them are in TILT mode. Run "switchmaster doctor" for details',
-      ],
-    ],
-    [
-      'with --coordinated and no Valkey 9 sentinel',
-      surveyWith(healthy, [aSentinel(1), aSentinel(2, { info: infoRow({ valkey_version: '8.1.1' }) })]),
-      { ...options, coordinated: true },
-      [
-        '--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover. Upgrade the sentinels, or omit --coordinated',
-      ],
-    ],
-    [
-      'with --coordinated when the only Valkey 9 sentinel cannot lead',
-      surveyWith(healthy, [
-        aSentinel(1),
-        aSentinel(2, { info: infoRow({ valkey_version: '9.0.0', sentinel_tilt: 1 }) }),
-      ]),
-      { ...options, coordinated: true },
-      [
-        '--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover. Upgrade the sentinels, or omit --coordinated',
-      ],
-    ],
-    [
-      'with --coordinated and a short down-after-milliseconds',
-      surveyWith(
-        healthy,
-        all({
-          info: infoRow({ valkey_version: '9.1.2' }),
-          master: masterRow({ 'down-after-milliseconds': 2999 }),
-        }),
-      ),
-      { ...options, coordinated: true },
-      [
-        '--coordinated needs a down-after-milliseconds of at least 3000, but it is 2999. Raise the setting, or omit --coordinated',
       ],
     ],
     [

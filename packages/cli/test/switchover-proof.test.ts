@@ -18,7 +18,7 @@ function commandsOf({ received }: FakeNode, prefix: string): string[] {
 }
 
 /** The candidate was promoted at the offset 100. */
-async function startFakes({ coordinated = false, downAfterMs = 5000 } = {}) {
+async function startFakes({ downAfterMs = 5000 } = {}) {
   const master = await startFakeNode();
   const candidate = await startFakeNode({ master });
   master.reply('client pause', ok);
@@ -26,7 +26,7 @@ async function startFakes({ coordinated = false, downAfterMs = 5000 } = {}) {
   const deployment = { name: 'mymaster', sentinels: [master] };
   const plan = {
     ...{ ...deployment, master, candidate, preferences: [], withoutConfigFile: [] },
-    ...{ downAfterOverride: undefined, downAfterMs, coordinated },
+    ...{ downAfterOverride: undefined, downAfterMs },
   };
   const limits = { ...defaultLimits, maxPauseMs: 20_000 };
   const context = new SwitchoverContext(createServers({ ...deployment, ...longTimeouts }), plan, limits);
@@ -211,18 +211,6 @@ describe.concurrent('after a promotion', () => {
     Object.assign(fakes.progress, demotedLate, { offsetAtDemotion: 100n });
     prepare(fakes.candidate);
     expect(await findPossibleLoss(fakes.context)).toContain(unproven);
-  });
-
-  it.each<[string, (fakes: Fakes) => void]>([
-    ['another sentinel took over', ({ progress, context }) => progress.leaders.push(context.leader)],
-    ['another node was promoted', ({ context, candidate }) => context.replaceCandidate(candidate)],
-    ['the old master did not demote itself', ({ progress }) => (progress.offsetAtDemotion = 130n)],
-  ])('a coordinated failover needs no other proof, unless %s', async (_, change) => {
-    await using fakes = await startFakes({ coordinated: true });
-    Object.assign(fakes.progress, demotedLate);
-    expect(await findPossibleLoss(fakes.context)).toBeUndefined();
-    change(fakes);
-    expect(await findPossibleLoss(fakes.context)).toContain('may be lost');
   });
 
   it('the pause proves nothing about a node whose catch-up was not checked', async () => {

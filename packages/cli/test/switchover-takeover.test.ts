@@ -40,7 +40,7 @@ function stop(server: FakeSentinel | FakeNode): void {
   });
 }
 
-async function startFakes({ coordinated = false, maxPauseMs = 20_000, announcementMs = 20_000 } = {}) {
+async function startFakes({ maxPauseMs = 20_000, announcementMs = 20_000 } = {}) {
   const master = await startFakeNode();
   const candidate = await startFakeNode({ role: 'replica', master });
   const start = (): Promise<FakeSentinel> => startFakeSentinel({ master, replicas: [candidate] });
@@ -50,7 +50,7 @@ async function startFakes({ coordinated = false, maxPauseMs = 20_000, announceme
   const deployment = { name: 'mymaster', sentinels: sentinels.map(({ host, port }) => ({ host, port })) };
   const plan = {
     ...{ ...deployment, master, candidate, preferences: [], withoutConfigFile: [] },
-    ...{ downAfterOverride: undefined, downAfterMs: 20_000, coordinated },
+    ...{ downAfterOverride: undefined, downAfterMs: 20_000 },
   };
   const limits = { ...defaultLimits, maxPauseMs, announcementMs };
   const context = new SwitchoverContext(createServers({ ...deployment, ...longTimeouts }), plan, limits);
@@ -131,13 +131,6 @@ describe.concurrent('the sentinel that takes over', () => {
     expect(fakes.successors()).toEqual(['second']);
   });
 
-  it('runs no coordinated failover', async () => {
-    await using fakes = await startFailover({ coordinated: true });
-    fakes.context.progress.offset = 0n;
-    await replaceLeader(fakes.context);
-    expect(commandsOf(fakes.second, 'SENTINEL FAILOVER')).toEqual(['SENTINEL FAILOVER mymaster']);
-  });
-
   it('is reset in a rollback, although the first leader cannot be queried', async () => {
     await using fakes = await startFailover();
     await replaceLeader(fakes.context);
@@ -192,51 +185,8 @@ describe.concurrent('SENTINEL FAILOVER', () => {
     await using fakes = await startFakes();
     fakes.leader.reply('sentinel failover', '-INPROG Failover already in progress\r\n');
     await expect(failOver(fakes.context, signal)).rejects.toThrow('INPROG');
-  });
-});
-
-describe.concurrent('a coordinated failover', () => {
-  const { signal } = new AbortController();
-
-  async function startWithBlockedWrites(coordinated = true): Promise<Fakes> {
-    const fakes = await startFakes({ coordinated });
-    fakes.leader.reply('sentinel failover', '+OK\r\n');
-    fakes.master.reply('client unpause', () => {
-      fakes.master.offset = 50;
-      return '+OK\r\n';
-    });
-    return fakes;
-  }
-
-  it.each([
-    [true, ['CLIENT UNPAUSE', 'CLIENT PAUSE 25000 WRITE']],
-    [false, []],
-  ])('is the only kind that lifts the pause for the leader: %s', async (coordinated, expected) => {
-    await using fakes = await startWithBlockedWrites(coordinated);
-    await failOver(fakes.context, signal);
-    const commands = commandsOf(fakes.master, 'CLIENT');
-    expect(commands.slice(commands.indexOf('CLIENT PAUSE 25000 WRITE') + 1)).toEqual(expected);
-  });
-
-  it('is taken over only when the candidate has the writes that were unblocked', async () => {
-    await using fakes = await startWithBlockedWrites();
-    await failOver(fakes.context, signal);
-    await replaceLeader(fakes.context);
-    expect(fakes.successors()).toEqual([]);
-    fakes.candidate.offset = 50;
-    await replaceLeader(fakes.context);
-    expect(fakes.successors()).toEqual(['second']);
-  });
-
-  it('continues if the master is not paused again, but is taken over only after the promotion', async () => {
-    await using fakes = await startWithBlockedWrites();
-    fakes.master.reply('client unpause', denied);
-    expect(await failOver(fakes.context, signal)).toContain('started a coordinated failover');
-    await replaceLeader(fakes.context);
-    expect(fakes.successors()).toEqual([]);
-    fakes.context.progress.promotedAt = performance.now();
-    await replaceLeader(fakes.context);
-    expect(fakes.successors()).toEqual(['second']);
+    // A rollback must not abort the failover that someone else has started.
+    expect(fakes.context.progress.leaders).toEqual([]);
   });
 });
 

@@ -12,7 +12,7 @@ test('a running full synchronization passes the verification, but hides no other
   if (!candidate || !old) throw new Error('Expected two nodes.');
   const plan = {
     ...{ name, sentinels, master: old, candidate, preferences: [], withoutConfigFile: [] },
-    ...{ downAfterOverride: undefined, downAfterMs: 30_000, coordinated: false },
+    ...{ downAfterOverride: undefined, downAfterMs: 30_000 },
   };
   const limits = { ...defaultLimits, maxPauseMs: 5000, verifyMs: 100 };
   using context = new SwitchoverContext(createServers({ name, sentinels, ...longTimeouts }), plan, limits);

@@ -56,7 +56,7 @@ export function sharedClientListReader(): ClientListReader {
 }
 
 /** The users that sentinels are logged in as. Sentinels give their connections a recognizable name. */
-export function sentinelUsers(clients: readonly Row[]): string[] {
+function sentinelUsers(clients: readonly Row[]): string[] {
   return usersOf(clients.filter((row) => /^sentinel-[0-9a-f]{8}-cmd$/.test(row.get('name') ?? '')));
 }
 

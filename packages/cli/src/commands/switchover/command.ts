@@ -27,7 +27,6 @@ interface Options {
   readonly to?: NodeAddress;
   readonly maxPauseMs: number;
   readonly maxLagBytes: number;
-  readonly coordinated?: boolean;
   readonly force?: boolean;
   readonly dryRun?: boolean;
   readonly yes?: boolean;
@@ -46,11 +45,7 @@ Examples:
 Works with any client that supports Sentinel. A failure before the promotion
 rolls the switchover back. Exits with 1 if the switchover was refused, rolled
 back or left unfinished, or if writes may be lost, and with 130 if Ctrl-C
-rolled it back.
-
-Prefer the default to --coordinated. With that flag, clients may see READONLY.
-If the leading sentinel is cut off from the master, plain clients cannot write
-for about a minute, instead of a second.`;
+rolled it back.`;
 
 export function registerSwitchover(program: Command, context: Context): void {
   const command = program
@@ -76,7 +71,6 @@ export function registerSwitchover(program: Command, context: Context): void {
       numberFlag('a number of bytes', isIntegerBetween(0, Infinity)),
       1_048_576,
     )
-    .option('--coordinated', 'use the coordinated failover of Valkey 9 (not recommended)')
     .option('--force', 'continue despite problems that the doctor finds')
     .option('--dry-run', 'print the plan and change nothing')
     .option('-y, --yes', 'do not ask for confirmation')
@@ -111,11 +105,11 @@ async function preflight(
   signal: AbortSignal,
   output: Output,
 ): Promise<Decision> {
-  const { to, maxLagBytes, coordinated = false, force = false } = options;
+  const { to, maxLagBytes, force = false } = options;
   const snapshot = await collectSnapshot(deployment, signal);
   const pause = pauseOf(snapshot);
   if (pause) output.note(formatPause(pause));
-  const decision = decide(snapshot, { to, maxLagBytes, coordinated });
+  const decision = decide(snapshot, { to, maxLagBytes });
   if (decision.kind === 'stop') return decision;
   const { blockers, others } = problemsOf(snapshot);
   const differences = differingSettings(snapshot, decision.plan.candidate);

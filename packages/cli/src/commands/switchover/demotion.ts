@@ -22,8 +22,7 @@ const maxWaitMs = 10_000;
 export async function demote(context: SwitchoverContext): Promise<string> {
   const { master, candidate, progress } = context;
   await sleep(Math.max(0, (progress.promotedAt ?? 0) + clientsLeaveMs - performance.now()));
-  // In a coordinated failover, the old master has already demoted itself.
-  if (!context.plan.coordinated || progress.unplannedMaster) await checkNewMaster(context);
+  await checkNewMaster(context);
   try {
     await sendDemotion(context);
     await recordDemotion(context);

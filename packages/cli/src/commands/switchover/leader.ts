@@ -4,19 +4,15 @@ import type { ReconnectingConnection } from '../../servers/reconnecting-connecti
 import { toRow } from '../../servers/replies.ts';
 import type { SwitchoverContext } from './context.ts';
 
-/**
- * Sends `SENTINEL FAILOVER`. The sentinel starts the failover immediately or, with `COORDINATED`, after the other
- * sentinels have elected it.
- */
+/** Sends `SENTINEL FAILOVER`. The sentinel starts the failover immediately, without an election. */
 export async function requestFailover(
   leader: ReconnectingConnection,
   { plan, progress }: SwitchoverContext,
-  coordinated: boolean = plan.coordinated,
 ): Promise<string> {
   progress.leaders.push(leader);
   try {
-    await leader.request('SENTINEL', 'FAILOVER', plan.name, ...(coordinated ? ['COORDINATED'] : []));
-    return `sentinel ${leader.label} started a ${coordinated ? 'coordinated ' : ''}failover`;
+    await leader.request('SENTINEL', 'FAILOVER', plan.name);
+    return `sentinel ${leader.label} started a failover`;
   } catch (error) {
     // The sentinel rejected the command. If it is running a failover, someone else started it, so a rollback must not
     // abort it.

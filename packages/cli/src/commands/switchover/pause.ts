@@ -101,18 +101,6 @@ export async function extendPause(context: SwitchoverContext): Promise<void> {
 }
 
 /**
- * Lifts the pause for one round trip. The leader of a coordinated failover sends `FAILOVER` on the connection that
- * carries its hello messages. It sends no more of those once it has accepted the request, but the pause may have blocked
- * an earlier one. The blocked writes run too, and `FAILOVER` waits until the candidate has them.
- */
-export async function unblockLeader(context: SwitchoverContext): Promise<void> {
-  delete context.progress.offset;
-  await context.master.request('CLIENT', 'UNPAUSE');
-  await extendPause(context);
-  context.progress.offset = await masterOffset(context);
-}
-
-/**
  * The latest time at which a second leader may start. The demotion must come before the pause expires, and the wait for
  * the silent leader may be repeated once before that.
  */

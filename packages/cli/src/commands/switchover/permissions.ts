@@ -1,7 +1,6 @@
 import type { NodeAddress } from '@switchmaster/core';
 import { ReplyError, type Servers } from '@switchmaster/core/internal/cli';
-import { sentinelUsers } from '../../snapshot/client-list.ts';
-import { clientRows, toStrings } from '../../servers/replies.ts';
+import { toStrings } from '../../servers/replies.ts';
 import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
 import type { Plan } from './plan.ts';
 import { describeRenamed } from './renamed.ts';
@@ -18,19 +17,7 @@ const masterCommands: readonly Command[] = [
 ];
 const replicaCommands: readonly Command[] = [['CONFIG', 'SET', 'replica-priority', '1']];
 
-/** Needed to abort a coordinated failover. */
-const coordinationCommands: readonly Command[] = [['FAILOVER', 'ABORT']];
-
-/** The additional commands that a sentinel runs on the master in a coordinated failover. */
-const sentinelCommands: readonly Command[] = [
-  ['MULTI'],
-  ['CLIENT', 'PAUSE', '1', 'WRITE'],
-  ['FAILOVER', 'TO', '127.0.0.1', '6379', 'TIMEOUT', '1'],
-  ['EXEC'],
-  ['CLIENT', 'UNPAUSE'],
-];
-
-/** Finds commands that our user or the sentinels' user may not run. */
+/** Finds commands that our user may not run. */
 export async function findMissingPermissions(servers: Servers, plan: Plan): Promise<string[]> {
   const found = await Promise.all([
     checkMaster(servers, plan),
@@ -39,39 +26,30 @@ export async function findMissingPermissions(servers: Servers, plan: Plan): Prom
   return found.flat();
 }
 
-async function checkMaster(servers: Servers, { master, candidate, coordinated }: Plan): Promise<string[]> {
+async function checkMaster(servers: Servers, { master, candidate }: Plan): Promise<string[]> {
   using connection = new ReconnectingConnection(servers, 'node', master);
-  const commands = [...masterCommands, ...(coordinated ? coordinationCommands : [])];
-  const forbidden = await dryRun(connection, commands, coordinated);
-  // In a coordinated failover, the master demotes itself.
-  return forbidden ?? (coordinated ? [] : await probeDemotion(connection, candidate));
+  return (await dryRun(connection, masterCommands)) ?? (await probeDemotion(connection, candidate));
 }
 
 async function checkReplica(servers: Servers, address: NodeAddress): Promise<string[]> {
   using connection = new ReconnectingConnection(servers, 'node', address);
-  return (await dryRun(connection, replicaCommands, false)) ?? [];
+  return (await dryRun(connection, replicaCommands)) ?? [];
 }
 
 /** Returns `undefined` if `ACL DRYRUN` gives no result: it is forbidden or unknown (before Redis 7.0), or a command is renamed. */
 async function dryRun(
   connection: ReconnectingConnection,
   commands: readonly Command[],
-  alsoSentinels: boolean,
 ): Promise<string[] | undefined> {
   const forbidden: string[] = [];
-  const check = async (user: string, userLabel: string, command: Command): Promise<void> => {
-    const reply = await connection.request('ACL', 'DRYRUN', user, ...command);
-    if (reply !== 'OK')
-      forbidden.push(
-        `${userLabel} ${user} lacks the ACL permission for ${commandName(command)} on ${connection.label}`,
-      );
-  };
   try {
-    const [own = 'default'] = toStrings([await connection.request('ACL', 'WHOAMI')]);
-    for (const command of commands) await check(own, 'the user', command);
-    const others = alsoSentinels ? sentinelUsers(clientRows(await connection.request('CLIENT', 'LIST'))) : [];
-    for (const user of others.filter((one) => one !== own))
-      for (const command of sentinelCommands) await check(user, "the sentinels' user", command);
+    const [user = 'default'] = toStrings([await connection.request('ACL', 'WHOAMI')]);
+    for (const command of commands) {
+      if ((await connection.request('ACL', 'DRYRUN', user, ...command)) === 'OK') continue;
+      forbidden.push(
+        `the user ${user} lacks the ACL permission for ${commandName(command)} on ${connection.label}`,
+      );
+    }
   } catch (error) {
     if (!(error instanceof ReplyError)) throw error;
     if (forbidden.length === 0) return undefined;

@@ -20,7 +20,7 @@ import {
 import { hasMasterReplicationId, isChained, isListedBy } from '../../snapshot/upstream.ts';
 import { currentDownAfter } from '../../temporary-settings/down-after.ts';
 import { toNumber } from '../../servers/replies.ts';
-import { canCoordinate, canLead, minDownAfter, isSameAddress } from './capabilities.ts';
+import { canLead, minDownAfter, isSameAddress } from './capabilities.ts';
 import { demotesAfterPause, temporaryDownAfterMs, deprioritize } from '../../temporary-settings/encoding.ts';
 import { preflightBlockers } from './preflight.ts';
 import { secondAddressProblem } from '../../diagnosis/second-address.ts';
@@ -30,8 +30,6 @@ export interface SwitchoverOptions {
   readonly to: NodeAddress | undefined;
   /** The maximum replication lag of the replica before writes are paused. */
   readonly maxLagBytes: number;
-  /** Use `SENTINEL FAILOVER … COORDINATED` of Valkey 9. */
-  readonly coordinated: boolean;
 }
 
 /** A temporary `replica-priority`. */
@@ -66,7 +64,6 @@ export interface Plan {
   readonly downAfterOverride: DownAfterOverride | undefined;
   /** The shortest `down-after-milliseconds` of the sentinels. */
   readonly downAfterMs: number;
-  readonly coordinated: boolean;
   /** Nodes without a config file, which lose their new role when they restart. */
   readonly withoutConfigFile: readonly NodeAddress[];
 }
@@ -86,15 +83,12 @@ export function decide(snapshot: Snapshot, options: SwitchoverOptions): Decision
   const master = masterOf(snapshot);
   if (!master) return stop(['no sentinel reports a master']);
   const replicas = replicasOf(snapshot);
-  const reasons = [
-    ...preflightBlockers(snapshot, master, options.coordinated),
-    ...checkTarget(snapshot, master, options),
-  ];
+  const reasons = [...preflightBlockers(snapshot, master), ...checkTarget(snapshot, master, options)];
   if (reasons.length > 0) return stop(reasons);
   const suitable = replicas.filter((replica) => problemOf(replica, snapshot, master, options) === undefined);
   const candidate = suitable.find(({ address }) => isSameAddress(address, options.to)) ?? bestOf(suitable);
   if (!candidate) return stop(noCandidateReasons(snapshot, master, options));
-  const sentinels = leadersFirst(snapshot, master, candidate, options);
+  const sentinels = leadersFirst(snapshot, master, candidate);
   return {
     kind: 'go',
     plan: {
@@ -104,9 +98,8 @@ export function decide(snapshot: Snapshot, options: SwitchoverOptions): Decision
       masterAlias: isSameAddress(candidate.replicates, master.address) ? undefined : candidate.replicates,
       sentinels: sentinels.map(({ address }) => address),
       preferences: priorityOverrides(candidate, replicas),
-      downAfterOverride: options.coordinated ? undefined : downAfterOverride(sentinels),
+      downAfterOverride: downAfterOverride(sentinels),
       downAfterMs: minDownAfter(snapshot),
-      coordinated: options.coordinated,
       withoutConfigFile: [master, candidate].filter(lacksConfigFile).map(({ address }) => address),
     },
   };
@@ -224,19 +217,13 @@ function downAfterOverride(sentinels: readonly SentinelSnapshot[]): DownAfterOve
  * Prefers a leader on a third host. On the candidate's host, it cannot be told to abort if that host goes silent. On the
  * master's host, it makes clients pause for longer, because it may be stopped with the master.
  */
-function leadersFirst(
-  snapshot: Snapshot,
-  master: NodeSnapshot,
-  candidate: NodeSnapshot,
-  { coordinated }: SwitchoverOptions,
-): SentinelSnapshot[] {
+function leadersFirst(snapshot: Snapshot, master: NodeSnapshot, candidate: NodeSnapshot): SentinelSnapshot[] {
   const rank = (one: SentinelSnapshot): number => {
     if (sharesHost(one, master)) return 2;
     return sharesHost(one, candidate) ? 1 : 0;
   };
   const sentinels = monitoringSentinels(snapshot).toSorted((a, b) => rank(a) - rank(b));
-  const leads = (one: SentinelSnapshot): boolean =>
-    canLead(one) && canPromote(one, candidate) && (!coordinated || canCoordinate(one));
+  const leads = (one: SentinelSnapshot): boolean => canLead(one) && canPromote(one, candidate);
   return [...sentinels.filter(leads), ...sentinels.filter((one) => !leads(one))];
 }
 

@@ -21,8 +21,7 @@ async function findCause(context: SwitchoverContext): Promise<string | undefined
   // A restart ends the pause, and the offsets can no longer be compared.
   if (progress.demotedRunId !== progress.masterRunId)
     return progress.demotedRunId === undefined ? 'may have restarted' : 'has restarted';
-  if (hasStayedPaused(progress) || hasHandedOver(context) || (await hasFinalOffset(context)))
-    return undefined;
+  if (hasStayedPaused(progress) || (await hasFinalOffset(context))) return undefined;
   return progress.unplannedMaster
     ? 'may have been ahead of the new master'
     : 'is not known to have stayed paused until its demotion';
@@ -37,12 +36,6 @@ function hasStayedPaused(progress: Progress): boolean {
   const pings = Number(offsetAtDemotion - offset) / pingBytes;
   const maxPings = progress.replacedPingPeriod === undefined ? Math.ceil((demotedAt - pausedAt) / 1000) : 0;
   return Number.isInteger(pings) && pings <= maxPings;
-}
-
-/** In a coordinated failover, the master pauses writes, waits for the candidate and demotes itself. */
-function hasHandedOver({ plan, progress }: SwitchoverContext): boolean {
-  const wasReplica = progress.offsetAtDemotion === undefined;
-  return plan.coordinated && progress.leaders.length === 1 && !progress.unplannedMaster && wasReplica;
 }
 
 async function hasFinalOffset({ candidate, progress }: SwitchoverContext): Promise<boolean> {

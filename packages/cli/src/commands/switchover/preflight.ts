@@ -11,23 +11,15 @@ import { describeMasterFailure } from '../../snapshot/connection-failure.ts';
 import { withoutPeriod } from '../../terminal/format.ts';
 import { quote } from '../../terminal/quote.ts';
 import { leftoverSettings } from '../../temporary-settings/fixes.ts';
-import { canCoordinate, canLead, minDownAfter, isSameAddress } from './capabilities.ts';
-
-/**
- * How long a coordinated failover can delay the sentinels' pings: the old master blocks their `PUBLISH` for a second or
- * two, and the new master closes their connections. If the sentinels mark either master as down in that time, they
- * start a second failover, and acknowledged writes are lost.
- */
-const coordinatedMs = 3000;
+import { canLead, isSameAddress } from './capabilities.ts';
 
 /** The reasons to refuse a switchover, whichever replica is chosen. */
-export function preflightBlockers(snapshot: Snapshot, master: NodeSnapshot, coordinated: boolean): string[] {
+export function preflightBlockers(snapshot: Snapshot, master: NodeSnapshot): string[] {
   return [
     ...checkSentinels(snapshot, master),
     ...checkDeniedQueries(snapshot),
     ...checkOtherSwitchover(snapshot),
     ...checkOtherNames(snapshot),
-    ...(coordinated ? checkCoordination(snapshot) : []),
     ...checkMaster(master),
   ];
 }
@@ -83,20 +75,6 @@ function checkOtherNames(snapshot: Snapshot): string[] {
     ({ name, address }) =>
       `the sentinels also monitor ${formatAddress(address)} under the name '${name}' and would start a second failover for it. If no application uses that name, run SENTINEL REMOVE ${quote(name, 'redis-cli')} on each sentinel`,
   );
-}
-
-function checkCoordination(snapshot: Snapshot): string[] {
-  const reasons: string[] = [];
-  if (!monitoringSentinels(snapshot).some((one) => canLead(one) && canCoordinate(one)))
-    reasons.push(
-      '--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover. Upgrade the sentinels, or omit --coordinated',
-    );
-  const downAfterMs = minDownAfter(snapshot);
-  if (downAfterMs < coordinatedMs)
-    reasons.push(
-      `--coordinated needs a down-after-milliseconds of at least ${coordinatedMs}, but it is ${downAfterMs}. Raise the setting, or omit --coordinated`,
-    );
-  return reasons;
 }
 
 function checkMaster(master: NodeSnapshot): string[] {

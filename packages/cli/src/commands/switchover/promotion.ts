@@ -3,7 +3,7 @@ import { sameAddress } from '@switchmaster/core/internal';
 import { ReplyError } from '@switchmaster/core/internal/cli';
 import { escapeGlob } from '../../terminal/quote.ts';
 import type { ReconnectingConnection } from '../../servers/reconnecting-connection.ts';
-import { catchUp, failoverMs, extendPause, takeoverDeadline, unblockLeader } from './pause.ts';
+import { catchUp, failoverMs, extendPause, takeoverDeadline } from './pause.ts';
 import { isMaster, queryRole } from '../../servers/role.ts';
 import type { SwitchoverContext } from './context.ts';
 import { staysCutOff } from './cut-off.ts';
@@ -30,11 +30,7 @@ export async function failOver(context: SwitchoverContext, signal: AbortSignal):
     requestFailover(context.leader, context),
   ]);
   if (paused.status === 'rejected') throw paused.reason;
-  if (requested.status === 'fulfilled') {
-    // An error must not cause a rollback, because the master may already have handed over.
-    if (context.plan.coordinated) await unblockLeader(context).catch(() => {});
-    return requested.value;
-  }
+  if (requested.status === 'fulfilled') return requested.value;
   if (requested.reason instanceof ReplyError) throw requested.reason;
   // The command may have arrived, so a rollback would not be final. The next step checks the leader.
   return `sentinel ${context.leader.label} did not reply, but may have started a failover`;
@@ -111,15 +107,10 @@ function unconfirmedAbort(cause: Error): Error {
  * promoted node if it is too late.
  */
 async function abortUnlessPromoted(context: SwitchoverContext): Promise<NodeAddress | undefined> {
-  const { candidate, plan, progress } = context;
+  const { candidate, progress } = context;
   if (progress.leaders.length === 0) return undefined;
-  const isPromotedLate = async (): Promise<boolean> =>
-    progress.promotedAt === undefined && (await isMaster(candidate));
-  if (await isPromotedLate()) return candidate.address;
-  const promoted = await resetLeaders(context);
-  if (promoted || !plan.coordinated) return promoted;
-  await abortOnMaster(context);
-  return (await isPromotedLate()) ? candidate.address : undefined;
+  if (progress.promotedAt === undefined && (await isMaster(candidate))) return candidate.address;
+  return await resetLeaders(context);
 }
 
 /** Returns the node that a leader has promoted, if any. A second leader is reset even if the first is unreachable. */
@@ -150,14 +141,6 @@ async function continueWith(promoted: NodeAddress, context: SwitchoverContext): 
   if (!isOwnFailover) await extendPause(context).catch(() => {});
   const how = isCandidate ? 'in the meantime' : `instead of ${candidate.label}`;
   return { outcome: 'promoted', detail: `${formatAddress(promoted)} was promoted ${how}` };
-}
-
-/** A master keeps trying a coordinated failover even after the sentinel has aborted it. */
-async function abortOnMaster({ master }: SwitchoverContext): Promise<void> {
-  await master.request('FAILOVER', 'ABORT').catch((error: unknown) => {
-    // Ignore "No failover in progress".
-    if (!(error instanceof ReplyError && /no failover/i.test(error.message))) throw error;
-  });
 }
 
 /** Undoes the promotion. Clients that move at the promotion may have written to the candidate. */

@@ -48,16 +48,7 @@ export function planJson(plan: Plan): object {
 
 /** Describes the plan, for the confirmation prompt. */
 export function planLines(
-  {
-    name,
-    master,
-    candidate,
-    sentinels,
-    preferences,
-    downAfterOverride: downAfter,
-    coordinated,
-    withoutConfigFile,
-  }: Plan,
+  { name, master, candidate, sentinels, preferences, downAfterOverride: downAfter, withoutConfigFile }: Plan,
   maxPauseMs: number,
   width: number,
 ): string[] {
@@ -78,10 +69,8 @@ export function planLines(
         ...overrides,
         `temporarily raises repl-ping-replica-period of ${from}, which avoids a full synchronization`,
         'waits up to 12 s for the next Sentinel poll, which keeps the write pause short',
-        `pauses writes on ${from}, typically for ${coordinated ? '1' : '0.5'} s, and rolls back if there is no promotion within ${maxPauseMs} ms`,
-        coordinated
-          ? `tells sentinel ${leader} to run a coordinated failover to ${to}; clients may get READONLY until the sentinels announce it`
-          : `tells sentinel ${leader} to promote ${to} once it is in sync`,
+        `pauses writes on ${from}, typically for 0.5 s, and rolls back if there is no promotion within ${maxPauseMs} ms`,
+        `tells sentinel ${leader} to promote ${to} once it is in sync`,
         `makes ${from} a replica and disconnects its clients, which then reconnect to the new master`,
         ...withoutConfigFile.map(
           (address) =>

@@ -5,7 +5,6 @@ import type { ReconnectingConnection } from '../../servers/reconnecting-connecti
 import { parseInfo, toRows } from '../../servers/replies.ts';
 import type { SwitchoverContext } from './context.ts';
 import { requestFailover } from './leader.ts';
-import { queryRole } from '../../servers/role.ts';
 
 /**
  * How long a leader gets for the promotion, and again for the announcement. A healthy one needs 0.3 s and 1.2 s.
@@ -34,23 +33,14 @@ export function isOverdue(startedAt: number): boolean {
  */
 export async function replaceLeader(context: SwitchoverContext, deadline: number = Infinity): Promise<void> {
   if (context.progress.leaders.length !== 1) return;
-  if (context.plan.coordinated && (await mayLackWrites(context))) return;
   const next = await findNextLeader(context);
-  // The old master cannot repeat its part of a coordinated failover.
-  const coordinated = false;
-  if (next && performance.now() < deadline) await requestFailover(next, context, coordinated);
+  if (next && performance.now() < deadline) await requestFailover(next, context);
 }
 
 /** Says which sentinel has replaced the leader, if any. */
 export function describeTakeover({ progress }: SwitchoverContext): string | undefined {
   const [first, second] = progress.leaders;
   return first && second && `sentinel ${second.label} took over from sentinel ${first.label}`;
-}
-
-/** `unblockLeader()` lets writes through, and an ordinary failover would not wait for the candidate to receive them. */
-async function mayLackWrites({ candidate, progress }: SwitchoverContext): Promise<boolean> {
-  if (progress.promotedAt !== undefined) return false;
-  return progress.offset === undefined || (await queryRole(candidate)).offset < progress.offset;
 }
 
 async function findNextLeader(context: SwitchoverContext): Promise<ReconnectingConnection | undefined> {

@@ -12,20 +12,8 @@ import { secondAddressProblem } from '../../diagnosis/second-address.ts';
  * announces the new master within 0.5 s instead of 1.2 s. If it starts more than `latestAgeMs` after a poll, the
  * promotion may come too late for the next poll.
  */
-const ordinary = {
-  bestAgeMs: 650,
-  latestAgeMs: 700,
-  detail: 'the leading sentinel is about to poll the replica',
-};
-/**
- * In a coordinated failover, the master waits for the candidate to acknowledge its offset, which happens once a
- * second.
- */
-const coordinated = {
-  bestAgeMs: 0,
-  latestAgeMs: 100,
-  detail: 'the leading sentinel will poll the replica in a second',
-};
+const bestAgeMs = 650;
+const latestAgeMs = 700;
 
 export async function awaitBestTiming(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
   const { leader, candidate, plan } = context;
@@ -44,7 +32,6 @@ export async function awaitBestTiming(context: SwitchoverContext, signal: AbortS
 async function awaitLeaderPoll(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
   const deadline = performance.now() + context.limits.timingMs;
   const what = 'the next poll of the leading sentinel';
-  const { bestAgeMs, latestAgeMs, detail } = context.plan.coordinated ? coordinated : ordinary;
   try {
     const recentPollAge = async (): Promise<number | undefined> => {
       if (await isStillSeenAsMaster(context)) return undefined;
@@ -53,7 +40,7 @@ async function awaitLeaderPoll(context: SwitchoverContext, signal: AbortSignal):
     };
     const ageMs = await pollUntil(recentPollAge, { deadline, intervalMs: 25, what, signal });
     await sleep(Math.max(0, bestAgeMs - ageMs), undefined, { signal });
-    return detail;
+    return 'the leading sentinel is about to poll the replica';
   } catch (error) {
     signal.throwIfAborted();
     if (await isStillSeenAsMaster(context)) {
