@@ -52,6 +52,7 @@ export function aNode(host: string, more: Partial<NodeSnapshot> = {}): NodeSnaps
     sentinelUsers: ['default'],
     clientUsers: ['default', 'app'],
     users: row({ default: 'a', app: 'b' }),
+    logins: new Map(['default', 'app'].map((user) => [user, { kind: 'password', hashes: new Set([user]) }])),
     pingError: undefined,
     writesPaused: false,
     ...more,

@@ -70,6 +70,7 @@ export async function queryNode(
     sentinelUsers: clients.sentinelUsers,
     clientUsers: clients.users,
     users: new Map(),
+    logins: new Map(),
     pingError: ping instanceof ReplyError ? ping.code : undefined,
     writesPaused: areWritesPaused(fields, clients),
   };

@@ -75,6 +75,12 @@ export interface SentinelSnapshot extends ServerSnapshot {
   readonly quorumError: string | undefined;
 }
 
+/** What a node requires of a client that logs in as an ACL user. The hashes must never be printed. */
+export type Login =
+  | { readonly kind: 'disabled' }
+  | { readonly kind: 'nopass' }
+  | { readonly kind: 'password'; readonly hashes: ReadonlySet<string> };
+
 export interface NodeSnapshot extends ServerSnapshot {
   readonly kind: 'node';
   readonly role: 'master' | 'replica' | undefined;
@@ -94,6 +100,8 @@ export interface NodeSnapshot extends ServerSnapshot {
   readonly clientUsers: readonly string[];
   /** A fingerprint of this node's ACL entry for each user that is connected to any node. */
   readonly users: Row;
+  /** How each of those users can log in. */
+  readonly logins: ReadonlyMap<string, Login>;
   /** The error code in its reply to `PING`, such as `MISCONF`. */
   readonly pingError: string | undefined;
   /** Whether `CLIENT PAUSE` blocks writes. */

@@ -1,18 +1,32 @@
 import { createHash } from 'node:crypto';
-import { ReplyError, type Reply } from '@switchmaster/core/internal/cli';
+import type { Reply } from '@switchmaster/core/internal/cli';
 import type { Member } from '../servers/member.ts';
-import type { Row } from '../servers/replies.ts';
+import { toStrings } from '../servers/replies.ts';
 import { QueryRunner } from './query-runner.ts';
+import type { Login, NodeSnapshot } from './snapshot.ts';
 
-/** Fingerprints of those users that the node knows. Empty if `ACL GETUSER` is denied. */
-export async function queryUsers(member: Member, names: readonly string[]): Promise<Row> {
+/** Reads those users that the node knows. The result is empty if `ACL GETUSER` is denied. */
+export async function queryUsers(
+  member: Member,
+  names: readonly string[],
+): Promise<Pick<NodeSnapshot, 'users' | 'logins'>> {
   const replies = await new QueryRunner(member).run(names.map((name) => ['ACL', 'GETUSER', name] as const));
-  return new Map(
-    names.flatMap((name, i) => {
-      const reply = replies[i] ?? null;
-      return reply === null || reply instanceof ReplyError ? [] : [[name, fingerprint(reply)] as const];
-    }),
-  );
+  const known = names.flatMap((name, i) => {
+    const reply = replies[i];
+    return Array.isArray(reply) ? [{ name, reply }] : [];
+  });
+  return {
+    users: new Map(known.map(({ name, reply }) => [name, fingerprint(reply)])),
+    logins: new Map(known.map(({ name, reply }) => [name, parseLogin(reply)])),
+  };
+}
+
+function parseLogin(fields: readonly Reply[]): Login {
+  const valuesOf = (field: string): string[] => toStrings(fields[fields.indexOf(field) + 1] ?? null);
+  const flags = valuesOf('flags');
+  if (flags.includes('off')) return { kind: 'disabled' };
+  if (flags.includes('nopass')) return { kind: 'nopass' };
+  return { kind: 'password', hashes: new Set(valuesOf('passwords')) };
 }
 
 /**

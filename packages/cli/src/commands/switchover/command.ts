@@ -19,7 +19,7 @@ import { skippedDemotionHint } from './demotion.ts';
 import { isNewMasterDown } from './new-master-down.ts';
 import { findRenamed } from './renamed.ts';
 import { findMissingPermissions } from './permissions.ts';
-import { differingSettings, problemsOf } from './safety.ts';
+import { findingsFor, uncheckedUsersWarnings } from './safety.ts';
 import { secondAddressWarnings } from '../../diagnosis/second-address.ts';
 import { defaultLimits, SwitchoverContext } from './context.ts';
 
@@ -111,13 +111,17 @@ async function preflight(
   if (pause) output.note(formatPause(pause));
   const decision = decide(snapshot, { to, maxLagBytes });
   if (decision.kind === 'stop') return decision;
-  const { blockers, others } = problemsOf(snapshot);
-  const differences = differingSettings(snapshot, decision.plan.candidate);
+  const { candidate } = decision.plan;
+  const { blockers, others } = findingsFor(snapshot, candidate);
   if (blockers.length > 0 && !force)
     return { ...stop(blockers.map(({ what, todo }) => `${what} ${todo}`)), isForceable: true };
-  const findings = [...blockers, ...others, ...differences].filter(({ rule }) => rule !== 'second-address');
-  for (const warning of [...findings.map(({ what }) => what), ...secondAddressWarnings(snapshot)])
-    output.note(`Warning: ${warning}`);
+  const findings = [...blockers, ...others].filter(({ rule }) => rule !== 'second-address');
+  const warnings = [
+    ...findings.map(({ what }) => what),
+    ...uncheckedUsersWarnings(snapshot, candidate),
+    ...secondAddressWarnings(snapshot),
+  ];
+  for (const warning of warnings) output.note(`Warning: ${warning}`);
 
   const { servers } = deployment;
   const [renamed, forbidden] = await Promise.all([

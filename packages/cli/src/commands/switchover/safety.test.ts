@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { config, healthySnapshot, nodes } from '../../../test/healthy-snapshot.ts';
 import { brokenSnapshots } from '../../../test/broken-snapshots.ts';
-import { differingSettings, problemsOf } from './safety.ts';
+import { findingsFor } from './safety.ts';
+
+const candidate = { host: '10.0.0.2', port: 6379 };
 
 const blocking = [
   'stuck-failover',
@@ -48,9 +50,11 @@ describe('doctor problems that block a switchover', () => {
   });
 
   it.each(rows)('%s', (_, change, problems) => {
-    const { blockers: obstacles, others } = problemsOf(healthySnapshot(change));
-    expect(obstacles.map(({ rule }) => rule)).toEqual(problems.filter((rule) => blocking.includes(rule)));
-    expect(others.map(({ rule }) => rule)).toEqual(problems.filter((rule) => harmless.includes(rule)));
+    const { blockers, others } = findingsFor(healthySnapshot(change), candidate);
+    expect(blockers.map(({ rule }) => rule)).toEqual(problems.filter((rule) => blocking.includes(rule)));
+    expect(others.filter(({ severity }) => severity === 'problem').map(({ rule }) => rule)).toEqual(
+      problems.filter((rule) => harmless.includes(rule)),
+    );
   });
 
   it('are classified for every rule that can report a problem', () => {
@@ -64,5 +68,5 @@ it.each([
   ['10.0.0.3', []],
 ])('warns only of the settings of the candidate %s', (host, expected) => {
   const snapshot = healthySnapshot(nodes({ '10.0.0.2': { config: config({ maxmemory: 3_000_000 }) } }));
-  expect(differingSettings(snapshot, { host, port: 6379 }).map(({ what }) => what)).toEqual(expected);
+  expect(findingsFor(snapshot, { host, port: 6379 }).others.map(({ what }) => what)).toEqual(expected);
 });

@@ -1,28 +1,47 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { clientUsers } from '../../diagnosis/rules/client-users.ts';
 import { rules } from '../../diagnosis/rules/index.ts';
 import { nodeSettings } from '../../diagnosis/rules/node-settings.ts';
 import { type Diagnosis, runRules } from '../../diagnosis/run-rules.ts';
-import type { Snapshot } from '../../snapshot/snapshot.ts';
+import { masterOf, type Snapshot } from '../../snapshot/snapshot.ts';
+import { isSameAddress } from './capabilities.ts';
 
-export interface Problems {
+export interface Findings {
   /** Problems that stop a switchover unless `--force` is passed. */
   readonly blockers: readonly Diagnosis[];
-  /** Problems that are only printed as warnings before the confirmation. */
+  /** Findings that are only printed as warnings before the confirmation. */
   readonly others: readonly Diagnosis[];
 }
 
-/** The doctor's findings of severity `problem`. */
-export function problemsOf(snapshot: Snapshot): Problems {
-  const problems = runRules(snapshot).filter(({ severity }) => severity === 'problem');
-  const isBlocker = ({ rule }: Diagnosis): boolean =>
-    rules.some(({ name, blocksSwitchover }) => name === rule && blocksSwitchover);
-  return {
-    blockers: problems.filter(isBlocker),
-    others: problems.filter((problem) => !isBlocker(problem)),
-  };
+/**
+ * The doctor's findings that matter for the promotion of the candidate: every problem, every difference between ACL users,
+ * and the settings, such as `maxmemory`, that would change for the clients.
+ */
+export function findingsFor(snapshot: Snapshot, candidate: NodeAddress): Findings {
+  const isAboutCandidate = ({ about }: Diagnosis): boolean => about.includes(formatAddress(candidate));
+  const isRelevant = (one: Diagnosis): boolean =>
+    one.severity === 'problem' ||
+    one.rule === clientUsers.name ||
+    (one.rule === nodeSettings.name && isAboutCandidate(one));
+  // Clients log in only to the node that is promoted.
+  const isBlocker = (one: Diagnosis): boolean =>
+    isBlockingProblem(one) && (one.rule !== clientUsers.name || isAboutCandidate(one));
+  const findings = runRules(snapshot).filter(isRelevant);
+  return { blockers: findings.filter(isBlocker), others: findings.filter((one) => !isBlocker(one)) };
 }
 
-/** The doctor's warnings about settings, such as `maxmemory`, that change for the clients when the candidate is promoted. */
-export function differingSettings(snapshot: Snapshot, candidate: NodeAddress): Diagnosis[] {
-  return runRules(snapshot, [nodeSettings]).filter(({ about }) => about.includes(formatAddress(candidate)));
+function isBlockingProblem({ rule, severity }: Diagnosis): boolean {
+  return (
+    severity === 'problem' && rules.some(({ name, blocksSwitchover }) => name === rule && blocksSwitchover)
+  );
+}
+
+/** A warning if the ACL users of the master and the candidate could not be compared. That is no reason to refuse. */
+export function uncheckedUsersWarnings(snapshot: Snapshot, candidate: NodeAddress): string[] {
+  const master = masterOf(snapshot);
+  const replica = snapshot.nodes.find(({ address }) => isSameAddress(address, candidate));
+  if (master?.clientUsers.length && master.users.size && replica?.users.size) return [];
+  return [
+    `It is unknown whether the clients can log in to ${formatAddress(candidate)}. That check needs CLIENT LIST on the master, and ACL GETUSER on both nodes.`,
+  ];
 }
