@@ -61,28 +61,27 @@ it.each<[string, Rules, string]>([
   ['the user is disabled on the candidate', [old, `${old} off`, old], 'is disabled'],
   ['the user is missing on the candidate', [old, null, old], 'does not exist'],
 ])('a switchover is refused if %s', async (_, rules, what) => {
-  const { exitCode, stdout } = await runWith(
-    rules,
-    'switchover',
-    '--yes',
-    '--json',
-    '--to',
-    candidate.address,
-  );
+  const { exitCode, stdout } = await dryRun(rules, '--json');
   expect(JSON.parse(stdout)).toEqual({
     verdict: 'unsafe',
     reasons: [expect.stringMatching(`'app', but that user ${what} at .*${candidate.address}`)],
     isForceable: true,
   });
   expect(exitCode).toBe(1);
-  expect(await master.role()).toBe('master');
 });
 
-it.each<[string, Rules, string | undefined]>([
-  ['the users are the same', [old, old, old], undefined],
-  ['every node has both passwords', [both, '>new-secret >old-secret', both], undefined],
-  ['every node has nopass', ['nopass', 'nopass', 'nopass'], undefined],
-  ['the user is disabled everywhere', ['off', 'off', 'off'], undefined],
+it.each<[string, Rules]>([
+  ['the users are the same', [old, old, old]],
+  ['every node has both passwords', [both, '>new-secret >old-secret', both]],
+  ['every node has nopass', ['nopass', 'nopass', 'nopass']],
+  ['the user is disabled everywhere', ['off', 'off', 'off']],
+])('a switchover is allowed if %s', async (_, rules) => {
+  const result = await dryRun(rules);
+  expect(warningsOf(result)).toEqual([]);
+  expect(result.exitCode).toBe(0);
+});
+
+it.each<[string, Rules, string]>([
   ['the replicas got the new password first', [old, both, both], 'has different permissions or passwords'],
   ['the master lost the old password first', [next, both, both], 'has different permissions or passwords'],
   ['only the candidate has nopass', [old, 'nopass', old], 'has different permissions or passwords'],
@@ -90,9 +89,9 @@ it.each<[string, Rules, string | undefined]>([
   ['the permissions differ', [old, `${old} -set`, old], 'has different permissions or passwords'],
   ['only another replica lacks a password', [both, both, old], "lacks one of the master's passwords"],
   ['only another replica lacks the user', [old, old, null], 'does not exist'],
-])('a switchover is allowed if %s', async (_, rules, what) => {
+])('a switchover only warns if %s', async (_, rules, what) => {
   const result = await dryRun(rules);
-  expect(warningsOf(result)).toEqual(what ? [expect.stringContaining(`'app', but that user ${what}`)] : []);
+  expect(warningsOf(result)).toEqual([expect.stringContaining(`'app', but that user ${what}`)]);
   expect(result.exitCode).toBe(0);
 });
 
@@ -126,4 +125,11 @@ it("the manual's check before SENTINEL FAILOVER fails if any replica lacks a pas
   const { exitCode, stdout } = await runWith([both, both, old], ...argv);
   expect(stdout).toContain("'app'");
   expect(exitCode).toBe(1);
+});
+
+it('--yes does not skip the refusal', async () => {
+  const { exitCode, stdout } = await runWith([both, old, old], 'switchover', '--yes');
+  expect(stdout).toMatch(/Nothing was changed[^]*'app'[^]*Pass --force/);
+  expect(exitCode).toBe(1);
+  expect(await master.role()).toBe('master');
 });
