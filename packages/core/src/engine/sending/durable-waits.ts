@@ -28,7 +28,7 @@ interface Group {
 
 /** Whether the next `WAIT` is a short one. Nothing may then be sent behind it. */
 export function repeatsWaits({ options: { durable } }: Engine, { hasWaitTimedOut }: Connection): boolean {
-  return durable !== undefined && (durable.timeoutMs === Infinity || hasWaitTimedOut);
+  return durable !== undefined && (durable.timeoutMs > defaultDurableTimeoutMs || hasWaitTimedOut);
 }
 
 /** Inserts the fewest `WAIT` commands that cover all writes of a batch. */

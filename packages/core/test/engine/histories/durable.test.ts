@@ -27,8 +27,8 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: +OK`,
   ],
   [
-    "each WAIT for 'all' counts the replicas again",
-    { durable: { replicas: 'all', timeoutMs: Infinity } },
+    "a long timeout is divided too, and each WAIT for 'all' counts the replicas again",
+    { durable: { replicas: 'all', timeoutMs: 10_001 } },
     `
     open A
       connected
