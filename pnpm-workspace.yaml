@@ -52,7 +52,3 @@ overrides:
 permissions:
   tsdown:
     skills: false
-
-# pnpm rejects a locked version that is less than a day old. An entry can be removed after that day.
-minimumReleaseAgeExclude:
-  - lru-cache@11.6.15
