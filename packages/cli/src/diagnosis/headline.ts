@@ -3,6 +3,7 @@ import { formatPause, pauseOf } from '../temporary-settings/pause/state.ts';
 import { credentialsHint } from '../snapshot/connection-failure.ts';
 import { failureReason, sentence } from '../terminal/format.ts';
 import { isFailingOver, masterState } from '../snapshot/master-state.ts';
+import { whyReplicasAreMissing } from './missing-replicas.ts';
 import { nodeDown } from './rules/node-down.ts';
 import { refusesWrites } from './rules/refuses-writes.ts';
 import { staleMaster } from './rules/stale-master.ts';
@@ -17,6 +18,8 @@ export interface Headline {
   readonly writable: boolean | undefined;
   /** The finding that explains why the master does not accept writes, if there is an outage. */
   readonly outage: Diagnosis | undefined;
+  /** The findings about other nodes that explain the outage. */
+  readonly causes?: readonly Diagnosis[];
 }
 
 const outageRules = [stuckFailover, nodeDown, staleMaster, refusesWrites];
@@ -42,7 +45,10 @@ function writeStatus(snapshot: Snapshot): Headline {
   if (outage) {
     // `full` means that the master has reached `maxclients`, so existing connections still work.
     const impact = state === 'full' ? 'New clients cannot write.' : 'No writes are possible.';
-    return { text: `${impact} ${outage.what} ${firstSentence(outage.todo)}`, writable: false, outage };
+    const causes = outage.lacksReplicas === true ? whyReplicasAreMissing(snapshot) : [];
+    const [cause] = causes;
+    const next = cause ? `${cause.what} ${firstSentence(cause.todo)}` : firstSentence(outage.todo);
+    return { text: `${impact} ${outage.what} ${next}`, writable: false, outage, causes };
   }
   if (state !== 'healthy' || master.info.size === 0) return unknownStatus(whyUnknown(master));
   return { text: `Master ${address} accepts writes.${failoverNote(snapshot)}`, writable: true, outage };

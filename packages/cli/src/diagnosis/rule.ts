@@ -22,6 +22,8 @@ export interface Finding {
   readonly todo: Advice | string;
   /** The affected servers, as `host:port`. */
   readonly about: readonly string[];
+  /** Set if the fault is a lack of replicas, so that the findings about those replicas explain it. */
+  readonly lacksReplicas?: boolean;
 }
 
 /** Checks a snapshot for one kind of fault. Rules do no I/O. */

@@ -1,6 +1,7 @@
+import type { NodeAddress } from '@switchmaster/core';
 import { sameAddress } from '@switchmaster/core/internal';
 import { isOnline, isResponsive } from '../servers/replica-rows.ts';
-import { isRowOf, masterOf, type NodeSnapshot, type Snapshot } from './snapshot.ts';
+import { isRowOf, isSameProcess, masterOf, type NodeSnapshot, type Snapshot } from './snapshot.ts';
 
 /*
  * Which node a replica is attached to. Its `replicaof` may be any name of that node, and every replica in a chain has
@@ -28,4 +29,15 @@ export function isChained(snapshot: Snapshot, node: NodeSnapshot): boolean {
   const master = masterOf(snapshot);
   // The previous upstream node may not have noticed yet that the replica has left.
   return !(master && isListedBy(master, node)) && replicas.some((one) => isListedBy(one, node));
+}
+
+/** Whether the node's `replicaof` names a known node that is not the master. */
+export function replicatesOtherNode(snapshot: Snapshot, { replicates }: NodeSnapshot): boolean {
+  const upstream = replicates && nodeAt(snapshot, replicates);
+  const master = masterOf(snapshot);
+  return upstream !== undefined && master !== undefined && !isSameProcess(upstream, master);
+}
+
+export function nodeAt({ nodes, unmonitored }: Snapshot, address: NodeAddress): NodeSnapshot | undefined {
+  return [...nodes, ...unmonitored].find((node) => sameAddress(node.address, address));
 }

@@ -10,6 +10,7 @@ import type { Context } from '../../terminal/context.ts';
 import { openDeployment, type TimedOutServers } from '../../servers/deployment.ts';
 import { KnownBalancers } from '../../servers/sentinels/balancers.ts';
 import { withoutBalancedCommands } from './balanced-commands.ts';
+import { withCausesFirst } from './causes-first.ts';
 import { UsageError } from '../../terminal/errors.ts';
 import { exitCodes } from '../../terminal/exit-code.ts';
 import { checkGuardReadiness } from '../../diagnosis/guard-readiness.ts';
@@ -110,15 +111,16 @@ export function registerDoctor(program: Command, context: Context): void {
       const batch = connections.slice(i, i + concurrency);
       all.push(...(await Promise.all(batch.map((one) => diagnoseMaster(one, options, context, shared)))));
     }
+    const areRulesNamed = options.rule !== rules;
     const [only] = all;
     const [connection] = connections;
     if (only && connection && all.length === 1) {
       const shell = { options: connection, snapshot: only.snapshot, env: context.env };
       const lines = (commands: readonly ServerCommand[]): string[] => shellLines(commands, shell);
-      output.text(renderReport(only.snapshot, only.findings, { ...output, lines }));
+      output.text(renderReport(only.snapshot, only.findings, { ...output, lines, areRulesNamed }));
       output.json(reportJson(only.snapshot, only.findings));
     } else {
-      output.text(renderAll(all, output));
+      output.text(renderAll(all, output, areRulesNamed));
       output.json({ masters: all.map(({ snapshot, findings }) => reportJson(snapshot, findings)) });
     }
     const { failOn } = options;
@@ -141,7 +143,7 @@ async function diagnoseMaster(
   signal.throwIfAborted();
   const guardFindings =
     guard === true ? [...(await checkGuardPermissions(deployment)), ...checkGuardReadiness(snapshot)] : [];
-  const findings = [...guardFindings, ...runRules(snapshot, chosenRules(options))];
+  const findings = [...guardFindings, ...withCausesFirst(runRules(snapshot, chosenRules(options)), snapshot)];
   return { snapshot, findings: findings.map((one) => withoutBalancedCommands(one, snapshot)) };
 }
 

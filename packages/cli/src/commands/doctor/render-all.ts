@@ -1,6 +1,6 @@
 import type { Output } from '../../terminal/output.ts';
 import { pauseOf } from '../../temporary-settings/pause/state.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { bulletList, wrap } from '../../terminal/wrap.ts';
 import { count, list } from '../../terminal/format.ts';
 import { headlineOf } from '../../diagnosis/headline.ts';
 import { formatCounts } from './render.ts';
@@ -13,12 +13,20 @@ export interface MasterReport {
   readonly findings: readonly Diagnosis[];
 }
 
-/** A summary and one paragraph per master: outages first, then unknown states. */
-export function renderAll(all: readonly MasterReport[], { colors, width }: Output): string {
+/** A summary and one paragraph per master: outages first, then unknown states. It lists the findings of named rules. */
+export function renderAll(
+  all: readonly MasterReport[],
+  { colors, width }: Output,
+  areRulesNamed = false,
+): string {
   const paragraphs = all.map(({ snapshot, findings }) => {
     const { text, writable } = headlineOf(snapshot);
     const lines = wrap(`${snapshot.name}: ${text} ${formatCounts(findings)}`, width);
-    return { writable, lines: writable === false ? lines.map(colors.red) : lines };
+    const named = areRulesNamed ? findings.map(({ rule, what }) => `${rule}: ${what}`) : [];
+    return {
+      writable,
+      lines: [...(writable === false ? lines.map(colors.red) : lines), ...bulletList(named, width)],
+    };
   });
   const [down = [], unknown = [], up = []] = [false, undefined, true].map((state) =>
     paragraphs.filter(({ writable }) => writable === state),

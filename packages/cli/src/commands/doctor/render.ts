@@ -14,21 +14,23 @@ const marks: Readonly<Record<Severity, string>> = { problem: '✗', warning: '!'
 export interface RenderContext extends Output {
   /** Formats commands for a shell. */
   readonly lines: (commands: readonly Command[]) => readonly string[];
+  /** Whether `--rule` has chosen the rules. */
+  readonly areRulesNamed: boolean;
 }
 
 /**
  * The full report. During an outage, warnings and notes are listed by rule name only, so that the problems stay on
- * screen.
+ * screen, unless `--rule` has asked for them.
  */
 export function renderReport(
   snapshot: Snapshot,
   findings: readonly Diagnosis[],
   context: RenderContext,
 ): string {
-  const { colors, width, height } = context;
-  const { text, outage } = headlineOf(snapshot);
+  const { colors, width, height, areRulesNamed } = context;
+  const { text, outage, causes = [] } = headlineOf(snapshot);
   const paint = outage ? colors.red : colors.bold;
-  const shown = outage ? findings.filter((one) => one.severity === 'problem') : findings;
+  const shown = outage && !areRulesNamed ? findings.filter((one) => one.severity === 'problem') : findings;
   const later = [...new Set(findings.filter((one) => !shown.includes(one)).map(({ rule }) => rule))];
   const parts = [
     wrap(`${snapshot.name}: ${text}`, width).map(paint).join('\n'),
@@ -39,9 +41,10 @@ export function renderReport(
   ];
   const report = parts.join('\n\n');
   const [worst] = outage ? [outage] : findings;
+  const urgent = [worst, causes[0]].flatMap((one) => one?.what ?? []).join(' ');
   const isCutOff = height !== undefined && report.split('\n').length >= height;
   return isCutOff && worst?.severity === 'problem'
-    ? `${report}\n${wrap(`Most urgent: ${worst.what}`, width).map(paint).join('\n')}`
+    ? `${report}\n${wrap(`Most urgent: ${urgent}`, width).map(paint).join('\n')}`
     : report;
 }
 

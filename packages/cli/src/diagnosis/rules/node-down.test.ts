@@ -21,6 +21,7 @@ test.each([
   });
   const output = createOutput(aContext().context, {});
   const report = renderReport(snapshot, runRules(snapshot, [nodeDown]), {
+    areRulesNamed: false,
     ...output,
     width: 200,
     lines: () => [],

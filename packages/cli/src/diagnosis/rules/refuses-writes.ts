@@ -161,17 +161,13 @@ function checkReplicas(master: NodeSnapshot, snapshot: Snapshot): Finding[] {
   const inSync = toNumber(master.info.get('min_slaves_good_slaves'));
   const minimum = toNumber(master.config.get('min-replicas-to-write')) ?? 1;
   if (inSync === undefined || inSync >= minimum) return [];
-  return [
-    problem(
-      master,
-      `has ${count(inSync, 'replica')} in sync, but min-replicas-to-write requires ${minimum}`,
-      'It rejects every write (NOREPLICAS).',
-      isMasterOutdated(snapshot)
-        ? outdatedMasterAdvice(snapshot)
-        : {
-            text: 'Bring the replicas back, or lower the setting to accept writes at once. Other findings say what is wrong with the replicas.',
-            commands: runAt([master], ['CONFIG', 'SET', 'min-replicas-to-write', inSync]),
-          },
-    ),
-  ];
+  const state = `has ${count(inSync, 'replica')} in sync, but min-replicas-to-write requires ${minimum}`;
+  const why = 'It rejects every write (NOREPLICAS).';
+  if (isMasterOutdated(snapshot)) return [problem(master, state, why, outdatedMasterAdvice(snapshot))];
+  const todo = {
+    text: 'Bring the replicas back. The other findings say what is wrong with them. A lower setting also ends the outage, but a failover can then lose more writes.',
+    question: 'Must writes resume before the replicas are back?',
+    commands: runAt([master], ['CONFIG', 'SET', 'min-replicas-to-write', inSync]),
+  };
+  return [{ ...problem(master, state, why, todo), lacksReplicas: true }];
 }

@@ -2,6 +2,7 @@ import { formatAddress } from '@switchmaster/core';
 import { isSynchronized } from '../../servers/replica-rows.ts';
 import { masterState } from '../../snapshot/master-state.ts';
 import { isMasterOutdated, replicasAheadOfMaster } from '../../snapshot/replication-history.ts';
+import { replicatesOtherNode } from '../../snapshot/upstream.ts';
 import { outdatedMasterAdvice } from '../recovery/outdated-master.ts';
 import { everyLink, fromMaster, onlineReplica, workingMaster } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
@@ -40,7 +41,10 @@ export const replicaLink: Rule = {
     const disconnected = unlinked.filter((node) => !syncing.includes(node));
     const severity = unlinked.length === replicas.length ? 'problem' : 'warning';
     const findings = [
-      describeDisconnected(disconnected, master, disconnected.length === replicas.length),
+      {
+        ...describeDisconnected(disconnected, disconnected.length === replicas.length),
+        todo: howToReconnect(snapshot, disconnected, master),
+      },
       describeFullSync(syncing, master),
     ];
     return findings.filter(({ about }) => about.length > 0).map((finding) => ({ severity, ...finding }));
@@ -52,17 +56,26 @@ const commonCauses =
 
 function describeDisconnected(
   replicas: readonly NodeSnapshot[],
-  master: NodeSnapshot,
   isAll: boolean,
-): Omit<Finding, 'severity'> {
+): Omit<Finding, 'severity' | 'todo'> {
   return {
     what: `${isAll ? 'No replica is' : `${list(addressesOf(replicas))} ${plural(replicas, 'is', 'are')} not`} connected to the master.`,
     why: isAll
       ? 'New writes exist only on the master, so any failover loses data.'
       : 'A disconnected replica misses all new writes. Sentinel does not promote it once its link has been down too long.',
-    todo: `Check the replica's log. ${commonCauses}${versionHint(replicas, master)}`,
     about: addressesOf(replicas),
   };
+}
+
+function howToReconnect(snapshot: Snapshot, replicas: readonly NodeSnapshot[], master: NodeSnapshot): string {
+  const misdirected = replicas.filter((node) => replicatesOtherNode(snapshot, node));
+  const others = replicas.filter((node) => !misdirected.includes(node));
+  const steps = [
+    misdirected.length > 0 &&
+      `See the rule wrong-master: ${list(addressesOf(misdirected))} ${plural(misdirected, 'replicates', 'replicate')} another node.`,
+    others.length > 0 && `Check the replica's log. ${commonCauses}${versionHint(others, master)}`,
+  ];
+  return steps.filter(Boolean).join(' ');
 }
 
 function describeFullSync(

@@ -1,8 +1,9 @@
-import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
 import { sameAddress } from '@switchmaster/core/internal';
 import { replicate } from '../advice.ts';
 import { masterIsHealthy, sentinelsAgree } from '../preconditions.ts';
 import { deletionQuestion, hasUnrelatedData } from '../../snapshot/replication-history.ts';
+import { nodeAt } from '../../snapshot/upstream.ts';
 import { fromReplica } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
@@ -44,7 +45,7 @@ function checkReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapsh
       what: `Replica ${formatAddress(address)} replicates ${formatAddress(replicates)} instead of the master ${formatAddress(master.address)}.`,
       why: 'It receives new writes late, or not at all.',
       todo: {
-        text: 'The sentinels reconfigure it within a minute. If they do not, do it by hand.',
+        text: 'Make it replicate the master. The sentinels can wait for their failover-timeout before they do so.',
         question: questions.filter(Boolean).join(' ') || undefined,
         commands: replicate([node], master),
         preconditions: [masterIsHealthy, sentinelsAgree],
@@ -73,8 +74,4 @@ function checkUnmonitored(node: NodeSnapshot, master: NodeSnapshot, snapshot: Sn
       about: [formatAddress(address)],
     },
   ];
-}
-
-function nodeAt({ nodes, unmonitored: others }: Snapshot, address: NodeAddress): NodeSnapshot | undefined {
-  return [...nodes, ...others].find((node) => sameAddress(node.address, address));
 }
