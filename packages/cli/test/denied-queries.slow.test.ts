@@ -108,6 +108,13 @@ it('repair without SENTINEL REPLICAS succeeds only if the master lists every rep
   expect(await fakes.run('repair --yes')).toMatchObject({ code: 1 });
 });
 
+it('repair fails without INFO, because it cannot tell whether the master accepts writes', async () => {
+  await using fakes = await startFakes();
+  fakes.master.reply('info', denied);
+  const { code, stdout } = await fakes.run('repair --yes --json');
+  expect([code, stdout]).toEqual([1, expect.stringContaining('It is unknown whether writes work')]);
+});
+
 it('repair checks again for a switchover if that query gets no reply', async () => {
   await using fakes = await startFakes();
   let queries = 0;

@@ -11,6 +11,7 @@ import {
 } from '../../options/connection.ts';
 import type { Context } from '../../terminal/context.ts';
 import { formatStep, groupSteps } from '../../diagnosis/advice.ts';
+import { skipClientList } from '../../snapshot/client-list.ts';
 import { describeMasterFailure } from '../../snapshot/connection-failure.ts';
 import { withoutPeriod } from '../../terminal/format.ts';
 import { headlineOf } from '../../diagnosis/headline.ts';
@@ -41,6 +42,7 @@ import {
 } from './end-outage.ts';
 import { type Fix, planFixes, repairBlocker } from '../../temporary-settings/fixes.ts';
 import { uncheckedFailures, uncheckedSettings } from './unchecked.ts';
+import { verifyWrites } from './verify-writes.ts';
 
 interface Options {
   readonly dryRun?: boolean;
@@ -77,7 +79,8 @@ instead.
 Repair then restores temporary settings, ends "switchmaster pause", and ends any
 CLIENT PAUSE, even one that another program started.
 
-The exit code is 1 if something could not be repaired.`;
+The exit code is 1 if something could not be repaired, or if the master's state
+does not show that it accepts writes afterwards.`;
 
 export function registerRepair(program: Command, context: Context): void {
   const command = program
@@ -110,7 +113,7 @@ async function repair(run: Run): Promise<ExitCode> {
   printPlan(`Repair of ${snapshot.name}:`, [...fixes.map(describeFix), 'end any CLIENT PAUSE'], run.output);
   if (run.options.dryRun === true) return reportDryRun(fixesJson, run.output);
   if (!(await confirm(run.context, run.output, run.options))) return exitCodes.interrupted;
-  return report(fixesJson, await applyFixes(run, fixes, snapshot), snapshot, run.output);
+  return report(fixesJson, await fixAndVerify(run, fixes, snapshot), snapshot, run.output);
 }
 
 async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
@@ -139,7 +142,7 @@ async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
   const fixes = planFixes(state.snapshot);
   return report(
     [promotion, ...fixes.map(fixJson)],
-    await applyFixes(run, fixes, state.snapshot),
+    await fixAndVerify(run, fixes, state.snapshot),
     state.snapshot,
     output,
   );
@@ -196,6 +199,17 @@ async function runningSwitchover(servers: Servers, { address }: NodeSnapshot): P
       throw new Error(`${reason}. Try again when the master has fewer connections`, { cause: error });
     return reason;
   }
+}
+
+/** Returns a message for each failure. */
+async function fixAndVerify(run: Run, fixes: readonly Fix[], snapshot: RepairSnapshot): Promise<string[]> {
+  const failures = await applyFixes(run, fixes, snapshot);
+  if (failures.length > 0) return failures;
+  const { connection, balancers, context, output } = run;
+  // `CLIENT LIST` blocks a busy server, and would only show a pause, which has just been ended.
+  const poll = (): Promise<Snapshot> => takeSnapshot(connection, context.signal, balancers, skipClientList);
+  const failure = await verifyWrites(poll, output, context.signal);
+  return failure === undefined ? [] : [failure];
 }
 
 /**

@@ -6,6 +6,7 @@ import type { ConnectionOptions } from '../../servers/connection-options.ts';
 import { openDeployment } from '../../servers/deployment.ts';
 import type { KnownBalancers } from '../../servers/sentinels/balancers.ts';
 import { type Command, formatCommand, nodePassword } from '../../diagnosis/advice.ts';
+import { type ClientListReader, readClientList } from '../../snapshot/client-list.ts';
 import { collectSnapshot } from '../../snapshot/collect.ts';
 import { headlineOf } from '../../diagnosis/headline.ts';
 import { sentinelNodePassword } from '../../diagnosis/monitoring.ts';
@@ -72,9 +73,10 @@ export async function takeSnapshot(
   options: ConnectionOptions,
   signal: AbortSignal,
   balancers?: KnownBalancers,
+  clientListReader: ClientListReader = readClientList,
 ): Promise<RepairSnapshot> {
   using deployment = await openDeployment(options, signal, { balancers });
-  const snapshot = await collectSnapshot(deployment, signal);
+  const snapshot = await collectSnapshot(deployment, signal, { clientListReader });
   signal.throwIfAborted();
   return { ...sortSnapshot(snapshot), servers: deployment.servers };
 }
