@@ -559,6 +559,16 @@ sentinel known-sentinel other 10.0.1.9 26379 ${'c'.repeat(40)}
     expect(context.translate('Check `node.password`.')).toMatch(/hint\.conf: `sentinel auth-pass`/);
   });
 
+  it('names the TLS settings before their file, which a hint must not seem to remove', async () => {
+    const settings = { name: 'mymaster', sentinels: ['s1'], node: { tls: true } };
+    const path = await file('tls-hint.json', JSON.stringify(settings));
+    const command = addConnectionOptions(new Command());
+    command.parse(['-c', path], { from: 'user' });
+    const { context } = aContext({ env: {} });
+    await readAllConnectionOptions(command, context);
+    expect(context.translate('remove `node.tls`.')).toBe(`remove \`node.tls\` in ${path}.`);
+  });
+
   it('requires --name if it has several masters, and the command takes one', async () => {
     const path = await file('several.conf', conf);
     const message = '--name to be one of its masters, mymaster, other, got';

@@ -37,6 +37,22 @@ it('certificates that do not match the announced address', async () => {
   expect(found[0]?.what).toContain('127.0.0.1');
 });
 
+it.each([
+  [1, false],
+  [0, true],
+])(
+  'for a hung master with %i replicas, the advice to turn TLS off is shown: %s',
+  async (replicas, isShown) => {
+    await using servers = await startCluster({ tls: authority, replicas, sentinels: 1, downAfterMs: 60_000 });
+    await servers.freeze(await servers.master());
+    await eventually(async () => {
+      const found = await findings(servers, { sentinel: { tls: trusting }, node: { tls: trusting } });
+      expect(ofRule('node-down', found)[0]?.what).toContain('no TLS handshake within');
+      expect(JSON.stringify(found).includes('If the port does not use TLS')).toBe(isShown);
+    });
+  },
+);
+
 it('sentinels that reject such a certificate', async ({ skip }) => {
   const tls = selfSignedCertificate();
   await using servers = await startCluster({ tls, replicas: 0, sentinels: 1 });

@@ -46,9 +46,23 @@ export class Origins {
       .replace('set `node.tls` to false', 'pass --no-node-tls')
       .replace(/`([^`]+)`/g, (quoted, option: string) => {
         const names = pathsOf(option).flatMap((path) => this.of(path) ?? []);
-        return names.length > 0 ? names.join(', ') : (suggestFlag(option) ?? quoted);
+        if (names.length === 0) return suggestFlag(option) ?? quoted;
+        return option.endsWith('.tls') ? withKeysFirst(names) : names.join(', ');
       });
   }
+}
+
+/** A hint can advise removing the TLS settings. If the file came first, that would read as "remove the file". */
+function withKeysFirst(names: readonly string[]): string {
+  const parts = names.map((name) => {
+    const [, file, key = name] = /^(.+): (`[^`]+`)$/.exec(name) ?? [];
+    return { file, key };
+  });
+  return [...Map.groupBy(parts, ({ file }) => file)]
+    .map(
+      ([file, group]) => group.map(({ key }) => key).join(', ') + (file === undefined ? '' : ` in ${file}`),
+    )
+    .join(', ');
 }
 
 function valueAt(settings: Settings, path: SettingPath): unknown {

@@ -14,6 +14,7 @@ import {
   viewsOfSentinel,
 } from './snapshot.ts';
 import { toConnectionFailure } from './connection-failure.ts';
+import { withoutRefutedTlsHints } from './tls-hint.ts';
 import { queryUsers } from './users.ts';
 
 interface CollectOptions {
@@ -38,10 +39,10 @@ export async function collectSnapshot(
   ]);
   const unmonitored = await queryUnmonitored(nodes, extraNodes, deployment, readClients, signal);
   const snapshot: Snapshot = { name, at: Date.now(), sentinels, nodes, unmonitored };
-  return {
+  return withoutRefutedTlsHints({
     ...snapshot,
     sentinels: await Promise.all(sentinels.map((one) => withAnnounced(one, snapshot, deployment, signal))),
-  };
+  });
 }
 
 /**
