@@ -10,6 +10,7 @@ import {
 
 /** One row of the table of servers. */
 export interface MemberRow {
+  /** The role that the server reports. For a node that reports none, the role that the sentinels assign to it. */
   readonly role: 'master' | 'replica' | 'sentinel';
   readonly address: NodeAddress;
   readonly version: string | undefined;
@@ -17,15 +18,15 @@ export interface MemberRow {
   readonly state: 'ok' | 'down' | 'loading' | Exclude<ConnectionFailure['reason'], 'unreachable'>;
 }
 
-const roles: readonly MemberRow['role'][] = ['master', 'replica', 'sentinel'];
-
-/** The master, the replicas and the sentinels. */
+/** The sentinels' master, the other nodes and the sentinels. */
 export function membersOf(snapshot: Snapshot): MemberRow[] {
   const master = masterOf(snapshot);
+  const others = snapshot.nodes.filter((node) => node !== master);
   return [
-    ...snapshot.nodes.map((node) => toMemberRow(node, node === master ? 'master' : 'replica')),
-    ...snapshot.sentinels.map((sentinel) => toMemberRow(sentinel, 'sentinel')),
-  ].toSorted((a, b) => roles.indexOf(a.role) - roles.indexOf(b.role) || byAddress(a, b));
+    ...(master ? [toMemberRow(master, master.role ?? 'master')] : []),
+    ...others.toSorted(byAddress).map((node) => toMemberRow(node, node.role ?? 'replica')),
+    ...snapshot.sentinels.toSorted(byAddress).map((sentinel) => toMemberRow(sentinel, 'sentinel')),
+  ];
 }
 
 function toMemberRow(
