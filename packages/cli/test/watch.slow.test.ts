@@ -228,9 +228,7 @@ describe('the live view', () => {
 
   test('shows unhealthy servers and the latest events', () => {
     const text = render(state, 0, { width: 100, height: 20, colors: createColors(false) });
-    expect(text).toContain(
-      'replica   10.0.0.2:6379          unhealthy  lag 9 B  priority 100  link down for 4 s',
-    );
+    expect(text).toContain('replica   10.0.0.2:6379          unhealthy  priority 100  link down for 4 s');
     expect(text).toContain('sentinel  s2:26379               lost');
     expect(text).toContain('number 29');
     expect(text).not.toContain('number 3 ');

@@ -85,7 +85,7 @@ function plainDisplay(output: Output, labels: EventLabels): Display {
   };
 }
 
-/** The clock and the replica lags change without an event. */
+/** The clock and the time that a link has been down change without an event. */
 const redrawMs = 250;
 
 /** For terminals: a full-screen view that is redrawn on every change. */

@@ -84,10 +84,10 @@ function row(kind: string, address: string, status: string): string {
   return `${kind.padEnd(9)} ${address.padEnd(22)} ${status}`;
 }
 
-function replicaStatus({ healthy, lagBytes, masterLinkDownMs, priority }: Replica, colors: Colors): string {
+function replicaStatus({ healthy, masterLinkDownMs, priority }: Replica, colors: Colors): string {
   const health = healthy ? colors.green('healthy') : colors.red('unhealthy');
   const link = masterLinkDownMs > 0 ? `  link down for ${Math.round(masterLinkDownMs / 1000)} s` : '';
-  return `${health}  lag ${lagBytes} B  priority ${priority}${link}`;
+  return `${health}  priority ${priority}${link}`;
 }
 
 function sentinelStatus(sentinel: SentinelStatus, { master }: TopologySnapshot, colors: Colors): string {
