@@ -71,7 +71,12 @@ function isSingleNode(client: object): boolean {
   return !isCluster && !getSlotMaster && (!getSentinelNode || createPool !== undefined);
 }
 
+/** Keeps `@switchmaster/ioredis` from advising `autoResendUnfulfilledCommands: true`, which the store forbids. */
+const cacheClientBrand = Symbol.for('switchmaster.cache-client');
+
 function ioredisConnection(client: IoredisClient): Connection {
+  // Not enumerable, so that `duplicate()` does not copy it.
+  if (client.options) Reflect.defineProperty(client.options, cacheClientBrand, { value: true });
   return {
     client,
     get isReady() {
