@@ -1,5 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
-import { isConnectedBrand } from '@switchmaster/core/internal';
+import { cacheClients, isConnectedBrand } from '@switchmaster/core/internal';
 import { listen, type ConnectionListener } from './client-events.ts';
 
 /** The members that the store uses of an ioredis 5 or 6 client, or an iovalkey client. */
@@ -71,12 +71,8 @@ function isSingleNode(client: object): boolean {
   return !isCluster && !getSlotMaster && (!getSentinelNode || createPool !== undefined);
 }
 
-/** Keeps `@switchmaster/ioredis` from advising `autoResendUnfulfilledCommands: true`, which the store forbids. */
-const cacheClientBrand = Symbol.for('switchmaster.cache-client');
-
 function ioredisConnection(client: IoredisClient): Connection {
-  // Not enumerable, so that `duplicate()` does not copy it.
-  if (client.options) Reflect.defineProperty(client.options, cacheClientBrand, { value: true });
+  if (client.options) cacheClients.add(client.options);
   return {
     client,
     get isReady() {

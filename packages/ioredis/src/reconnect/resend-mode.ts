@@ -1,3 +1,5 @@
+import { cacheClients } from '@switchmaster/core/internal';
+
 /** Which commands are resent although they may have run. */
 export type ResendMode = 'all' | 'harmless' | 'none';
 
@@ -22,15 +24,12 @@ export function resendModeOf(options: ResendOptions): ResendMode {
 /** Ends the message of a command that the mode has rejected. Libraries rely on resending, and do not handle `IN_DOUBT`. */
 export const resendHint = ' If a library uses this client, set `autoResendUnfulfilledCommands: true`.';
 
-/** The cache store sets this on the options of its client. */
-const cacheClientBrand = Symbol.for('switchmaster.cache-client');
-
 /**
  * Removes the hint if a cache store uses the client, which must then not resend. That is decided for each error, because
  * a store can get a client whose stream already has the hint.
  */
 export function removeHintOfCacheClient(options: object, error: Error): void {
-  if (!(cacheClientBrand in options) || !error.message.endsWith(resendHint)) return;
+  if (!cacheClients.has(options) || !error.message.endsWith(resendHint)) return;
   if (error.stack !== undefined) error.stack = error.stack.replace(resendHint, '');
   error.message = error.message.slice(0, -resendHint.length);
 }
