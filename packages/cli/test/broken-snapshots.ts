@@ -485,7 +485,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['problem client-users'],
   ],
   [
-    "a client's ACL user has another password on a replica",
+    "a client's ACL user has other permissions on a replica",
     nodes({ '10.0.0.2': { users: row({ default: 'a', app: 'c' }) } }),
     ['warning client-users'],
   ],
