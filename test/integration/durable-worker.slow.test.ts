@@ -5,7 +5,7 @@ import { replicaWaitMs } from '@switchmaster/core/internal';
 import { createRedis } from '@switchmaster/ioredis';
 import { createClient } from '@switchmaster/node-redis';
 import { allowWarning, waitingWarning } from '@switchmaster/test-support/warnings';
-import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
+import { eventually, startCluster, until, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { Queue, Worker, type ConnectionOptions, type Job } from 'bullmq';
 import { expect, test, vi } from 'vitest';
 
@@ -14,7 +14,7 @@ vi.setConfig({ testTimeout: 120_000 });
 type Durable = true | { readonly replicas: 'all' };
 
 const lockDuration = 3000;
-const patiently = { timeoutMs: 60_000 };
+const longWait = { timeoutMs: 60_000 };
 const ignore = (): void => {};
 
 /** A queue with a scheduler. Each of its jobs adds a follow-up job through the worker's client. */
@@ -47,14 +47,13 @@ class Application implements AsyncDisposable {
   /** Waits until further jobs have run, and the scheduler's too. */
   async continues(): Promise<void> {
     const [jobs, ticks] = [this.finished.size, this.ticks];
-    await eventually(() => expect(this.finished.size).toBeGreaterThan(jobs + 10), patiently);
-    await eventually(() => expect(this.ticks).toBeGreaterThan(ticks + 2), patiently);
+    await until(() => this.finished.size > jobs + 10, { ...longWait, what: 'further jobs' });
+    await until(() => this.ticks > ticks + 2, { ...longWait, what: 'the scheduler' });
   }
 
-  async finishesAll(): Promise<void> {
+  async stopAdding(): Promise<void> {
     this.#isAdding = false;
     await this.#adding;
-    await eventually(() => expect([...this.acknowledged.difference(this.finished)]).toEqual([]), patiently);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -126,11 +125,11 @@ const faults: readonly Fault[] = [
     inject: (cluster, master) => cluster.freeze(master).then(() => cluster.masterAfter(master)),
   },
   {
-    title: 'replicas that are away for longer than the default timeout',
+    title: 'a long time without replicas',
     async inject(cluster, _, resolver) {
       const replicas = await cluster.replicas();
       await Promise.all(replicas.map((one) => cluster.freeze(one)));
-      await eventually(() => expect(replicaWaitMs(resolver)).toBeGreaterThan(4 * lockDuration), patiently);
+      await eventually(() => expect(replicaWaitMs(resolver)).toBeGreaterThan(4 * lockDuration), longWait);
       await Promise.all(replicas.map((one) => cluster.thaw(one)));
     },
   },
@@ -138,7 +137,7 @@ const faults: readonly Fault[] = [
     title: "the death of one of two replicas, with 'all'",
     durable: { replicas: 'all' },
     async inject(cluster, _, resolver) {
-      await eventually(() => expect(resolver.topology.promotableReplicas).toBe(2), patiently);
+      await eventually(() => expect(resolver.topology.promotableReplicas).toBe(2), longWait);
       await cluster.kill((await cluster.replicas())[0] as ClusterNode);
     },
   },
@@ -155,7 +154,9 @@ test.each(faults)(
     await Promise.all(applications.map((one) => one.continues()));
     await inject(cluster, await cluster.master(), resolver);
     await Promise.all(applications.map((one) => one.continues()));
-    await Promise.all(applications.map((one) => one.finishesAll()));
+    await Promise.all(applications.map((one) => one.stopAdding()));
+    for (const { acknowledged, finished } of applications)
+      await eventually(() => expect([...acknowledged.difference(finished)]).toEqual([]), longWait);
     const inDoubt = applications.flatMap(({ errors }) => errors).filter((one) => one.includes('IN_DOUBT'));
     expect(replacesMaster ? [] : inDoubt).toEqual([]);
   },

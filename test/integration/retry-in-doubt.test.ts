@@ -128,7 +128,7 @@ describe.each([
     );
     await expect(result).rejects.toMatchObject({
       code: 'IN_DOUBT',
-      cause: { message: expect.stringContaining('OOM') },
+      cause: { message: expect.stringContaining('OOM') as string },
     });
   });
 });
