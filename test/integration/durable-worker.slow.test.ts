@@ -71,13 +71,14 @@ class Application implements AsyncDisposable {
     }
   }
 
-  async #add(name: string, jobId: string): Promise<void> {
-    await retryInDoubt(() => this.#queue.add(name, {}, { jobId }));
+  async #add(name: string, jobId: string, delay = 0): Promise<void> {
+    await retryInDoubt(() => this.#queue.add(name, {}, { jobId, delay }));
     this.acknowledged.add(jobId);
   }
 
   async #process({ name, id = '' }: Job): Promise<void> {
-    if (name === 'first') await this.#add('next', `after-${id}`);
+    // With the delay, a job that only the old master has does not run there.
+    if (name === 'first') await this.#add('next', `after-${id}`, 2000);
     if (name === 'tick') this.ticks++;
     else this.finished.add(id);
   }
