@@ -129,7 +129,7 @@ it("the manual's check before SENTINEL FAILOVER fails if any replica lacks a pas
 
 it('--yes does not skip the refusal', async () => {
   const { exitCode, stdout } = await runWith([both, old, old], 'switchover', '--yes');
-  expect(stdout).toMatch(/Nothing was changed[^]*'app'[^]*Pass --force/);
+  expect(stdout).toMatch(/Nothing was changed[^]*'app'[^]*--to[^]*Pass --force/);
   expect(exitCode).toBe(1);
   expect(await master.role()).toBe('master');
 });

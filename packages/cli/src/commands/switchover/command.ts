@@ -19,7 +19,7 @@ import { skippedDemotionHint } from './demotion.ts';
 import { isNewMasterDown } from './new-master-down.ts';
 import { findRenamed } from './renamed.ts';
 import { findMissingPermissions } from './permissions.ts';
-import { findingsFor, uncheckedUsersWarnings } from './safety.ts';
+import { describeBlocker, findingsFor, uncheckedUsersWarnings } from './safety.ts';
 import { secondAddressWarnings } from '../../diagnosis/second-address.ts';
 import { defaultLimits, SwitchoverContext } from './context.ts';
 
@@ -113,8 +113,7 @@ async function preflight(
   if (decision.kind === 'stop') return decision;
   const { candidate } = decision.plan;
   const { blockers, others } = findingsFor(snapshot, candidate);
-  if (blockers.length > 0 && !force)
-    return { ...stop(blockers.map(({ what, todo }) => `${what} ${todo}`)), isForceable: true };
+  if (blockers.length > 0 && !force) return { ...stop(blockers.map(describeBlocker)), isForceable: true };
   const findings = [...blockers, ...others].filter(({ rule }) => rule !== 'second-address');
   const warnings = [
     ...findings.map(({ what }) => what),

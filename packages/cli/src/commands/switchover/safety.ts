@@ -30,6 +30,10 @@ export function findingsFor(snapshot: Snapshot, candidate: NodeAddress): Finding
   return { blockers: findings.filter(isBlocker), others: findings.filter((one) => !isBlocker(one)) };
 }
 
+export function describeBlocker({ rule, what, todo }: Diagnosis): string {
+  return `${what} ${todo}${rule === clientUsers.name ? ' You can also choose another replica with --to.' : ''}`;
+}
+
 function isBlockingProblem({ rule, severity }: Diagnosis): boolean {
   return (
     severity === 'problem' && rules.some(({ name, blocksSwitchover }) => name === rule && blocksSwitchover)
