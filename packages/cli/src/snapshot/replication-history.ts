@@ -1,6 +1,6 @@
 import { formatAddress } from '@switchmaster/core';
 import { sameAddress } from '@switchmaster/core/internal';
-import { countKeys, lossOnResync } from '@switchmaster/core/internal/cli';
+import { bytesAhead, countKeys, lossOnResync } from '@switchmaster/core/internal/cli';
 import { isOnline } from '../servers/replica-rows.ts';
 import { toNumber } from '../servers/replies.ts';
 import { count } from '../terminal/format.ts';
@@ -77,6 +77,11 @@ export function hasUnrelatedData(node: NodeSnapshot, master: NodeSnapshot): bool
   const continues = ({ info }: NodeSnapshot, other: NodeSnapshot): boolean =>
     [info.get('master_replid'), info.get('master_replid2')].includes(other.info.get('master_replid') ?? '');
   return keyCount(node) !== 0 && !continues(master, node) && !continues(node, master);
+}
+
+/** Whether a replica has more of the former master's stream than the master had when it was promoted. */
+export function isAheadOfPromotion(node: NodeSnapshot, master: NodeSnapshot): boolean {
+  return (bytesAhead(master.info, node.info) ?? 0) > 0;
 }
 
 /** What to ask before `REPLICAOF` deletes data that may exist nowhere else. */

@@ -38,6 +38,17 @@ export function replicatesOtherNode(snapshot: Snapshot, { replicates }: NodeSnap
   return upstream !== undefined && master !== undefined && !isSameProcess(upstream, master);
 }
 
+/** Whether the node's own replies show that it is neither the master nor attached to it. */
+export function isDetached(snapshot: Snapshot, node: NodeSnapshot): boolean {
+  const master = masterOf(snapshot);
+  if (!master || isSameProcess(node, master)) return false;
+  return (
+    node.role === 'master' ||
+    node.info.get('master_link_status') === 'down' ||
+    replicatesOtherNode(snapshot, node)
+  );
+}
+
 export function nodeAt({ nodes, unmonitored }: Snapshot, address: NodeAddress): NodeSnapshot | undefined {
   return [...nodes, ...unmonitored].find((node) => sameAddress(node.address, address));
 }

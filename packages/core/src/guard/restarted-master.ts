@@ -97,7 +97,7 @@ function hasRestartedSinceLinkLoss(master: InfoFields, replica: InfoFields): boo
  * How far the replica is beyond the point at which the master began its own replication history, by loading a snapshot
  * or by a promotion. `undefined` if that point is not in the replica's history.
  */
-function bytesAhead(master: InfoFields, replica: InfoFields): number | undefined {
+export function bytesAhead(master: InfoFields, replica: InfoFields): number | undefined {
   const id = master.get('master_replid2');
   const firstOwnByte = Number(master.get('second_repl_offset'));
   const isShared =

@@ -7,7 +7,7 @@ export { minDownAfterMs } from '../guard/blockers.ts';
 export { decodeRaisedDownAfter } from '../guard/down-after-override.ts';
 export { decodePause, encodePause } from '../guard/pause.ts';
 export { parseMonitoredMaster, type MonitoredMaster } from '../guard/queries.ts';
-export { countKeys, lossOnResync, mayReplaceMaster } from '../guard/restarted-master.ts';
+export { bytesAhead, countKeys, lossOnResync, mayReplaceMaster } from '../guard/restarted-master.ts';
 export { settingsFromEnv } from '../options/environment.ts';
 export { checkVariables } from '../options/refusals/check-variables.ts';
 export { foreignVariablesIn } from '../options/refusals/foreign-variables.ts';

@@ -3,6 +3,7 @@ import { unreachable } from '../../../test/broken-snapshots.ts';
 import { config, healthySnapshot, info, nodes, replicaRow, row } from '../../../test/healthy-snapshot.ts';
 import { aContext } from '../../../test/program.ts';
 import { headlineOf } from '../../diagnosis/headline.ts';
+import { otherNodesAreUp } from '../../diagnosis/preconditions.ts';
 import { runRules } from '../../diagnosis/run-rules.ts';
 import type { NodeSnapshot, Snapshot } from '../../snapshot/snapshot.ts';
 import { createOutput } from '../../terminal/output.ts';
@@ -56,6 +57,29 @@ it('does not blame masterauth if a replica replicates another node', () => {
   expect(found.find(({ rule }) => rule === 'replica-link')?.todo).toBe(
     'See the rule wrong-master: 10.0.0.3:6379 replicates another node.',
   );
+});
+
+it.each([
+  [5000, true],
+  [5001, false],
+])('if the master began its own stream at %i, a backup of the replica comes first: %s', (offset, isAhead) => {
+  const replica = { ...chained, info: info('10.0.0.3', { master_replid: 'aa', slave_repl_offset: 5000 }) };
+  const before = snapshotWith(replica);
+  const promoted = { min_slaves_good_slaves: 1, master_replid2: 'aa', second_repl_offset: offset };
+  const [master, ...others] = before.nodes as [NodeSnapshot, ...NodeSnapshot[]];
+  const snapshot = { ...before, nodes: [{ ...master, info: info('10.0.0.1', promoted) }, ...others] };
+  expect(headlineOf(snapshot).text).toContain(isAhead ? 'Back it up now' : 'Make it replicate');
+  expect(diagnose(snapshot)[0]?.question !== undefined).toBe(isAhead);
+});
+
+it.each<[string, Partial<NodeSnapshot>, boolean]>([
+  ['is connected', {}, true],
+  ['replicates another node', chained, false],
+  ['has lost its link', unlinked, false],
+  ['is a master', { role: 'master', replicates: undefined }, false],
+])('SENTINEL RESET is advised only if no node is lost by it: another replica %s', (_, replica, isAdvised) => {
+  const snapshot = healthySnapshot(nodes({ '10.0.0.3': replica }));
+  expect(otherNodesAreUp([])(snapshot) === undefined).toBe(isAdvised);
 });
 
 it.each([true, false])('shows a warning in an outage only if its rule is named: %s', (areRulesNamed) => {

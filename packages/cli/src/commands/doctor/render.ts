@@ -31,7 +31,9 @@ export function renderReport(
   const { text, outage, causes = [] } = headlineOf(snapshot);
   const paint = outage ? colors.red : colors.bold;
   const shown = outage && !areRulesNamed ? findings.filter((one) => one.severity === 'problem') : findings;
-  const later = [...new Set(findings.filter((one) => !shown.includes(one)).map(({ rule }) => rule))];
+  const later = [...new Set(findings.map(({ rule }) => rule))].filter(
+    (name) => !shown.some(({ rule }) => rule === name),
+  );
   const parts = [
     wrap(`${snapshot.name}: ${text}`, width).map(paint).join('\n'),
     renderMembers(membersOf(snapshot), colors),

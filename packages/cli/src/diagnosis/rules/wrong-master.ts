@@ -2,7 +2,11 @@ import { formatAddress } from '@switchmaster/core';
 import { sameAddress } from '@switchmaster/core/internal';
 import { replicate } from '../advice.ts';
 import { masterIsHealthy, sentinelsAgree } from '../preconditions.ts';
-import { deletionQuestion, hasUnrelatedData } from '../../snapshot/replication-history.ts';
+import {
+  deletionQuestion,
+  hasUnrelatedData,
+  isAheadOfPromotion,
+} from '../../snapshot/replication-history.ts';
 import { nodeAt } from '../../snapshot/upstream.ts';
 import { fromReplica } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
@@ -29,15 +33,19 @@ export const wrongMaster: Rule = {
   },
 };
 
+const backUpFirst =
+  'Back it up now (run BGSAVE and copy the file), because it may have writes that the master lacks. ';
+
 function checkReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapshot): Finding[] {
   const { address, replicates } = node;
   if (!replicates || sameAddress(replicates, master.address)) return [];
   const upstream = nodeAt(snapshot, replicates);
   // A node may have several addresses.
   if (upstream && isSameProcess(upstream, master)) return [];
+  const mayHaveOwnData = hasUnrelatedData(node, master) || isAheadOfPromotion(node, master);
   const questions = [
     !upstream && `Is ${formatAddress(replicates)} a different node, and not a second address of the master?`,
-    hasUnrelatedData(node, master) && deletionQuestion(node),
+    mayHaveOwnData && deletionQuestion(node),
   ];
   return [
     {
@@ -45,7 +53,7 @@ function checkReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapsh
       what: `Replica ${formatAddress(address)} replicates ${formatAddress(replicates)} instead of the master ${formatAddress(master.address)}.`,
       why: 'It receives new writes late, or not at all.',
       todo: {
-        text: 'Make it replicate the master. The sentinels can wait for their failover-timeout before they do so.',
+        text: `${mayHaveOwnData ? backUpFirst : ''}Make it replicate the master. The sentinels can wait for their failover-timeout before they do so.`,
         question: questions.filter(Boolean).join(' ') || undefined,
         commands: replicate([node], master),
         preconditions: [masterIsHealthy, sentinelsAgree],
