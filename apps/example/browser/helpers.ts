@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
+import type { Snapshot } from '../src/page/messages.ts';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
@@ -35,6 +36,26 @@ export async function openPage(
   await page.locator('#connection[data-state=live]').waitFor();
   await page.locator('[data-traffic]').waitFor();
   return { page, errors };
+}
+
+/** Opens the page on a fixed state instead of the application's events. */
+export async function openSnapshot(
+  browser: Browser,
+  url: string,
+  snapshot: Snapshot,
+  options: BrowserContextOptions,
+): Promise<Page> {
+  const page = await browser.newPage(options);
+  page.setDefaultTimeout(60_000);
+  // The page would report a lost connection if the message were not repeated.
+  await page.addInitScript(`window.EventSource = class extends EventTarget {
+    #data = JSON.stringify(${JSON.stringify(snapshot)});
+    #timer = setInterval(() => this.dispatchEvent(new MessageEvent('message', { data: this.#data })), 1000);
+    close() { clearInterval(this.#timer); }
+  }`);
+  await page.goto(url);
+  await page.locator('[data-plot] canvas').first().waitFor();
+  return page;
 }
 
 /** The serious and critical accessibility violations that axe finds. */

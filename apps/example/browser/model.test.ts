@@ -16,7 +16,15 @@ import { applyMessage, createModel, latestFailover, type Model } from '../client
 import { type Mark, placeLabels } from '../client/label-layout.ts';
 import { overloadOf } from '../client/overload.ts';
 import { stepIndexOf, stepsOf } from '../client/phase-steps.ts';
-import { holds, lostWrites, plottedLanes, throughput, timeTicks, within } from '../client/plot-data.ts';
+import {
+  holds,
+  plottedLanes,
+  problems,
+  problemsIn,
+  throughput,
+  timeTicks,
+  within,
+} from '../client/plot-data.ts';
 import { describeVerdict } from '../client/verdict-text.ts';
 import { faultReport, laneState, topologyOf } from '../test/account-fixtures.ts';
 
@@ -201,7 +209,7 @@ test('keeps as many samples as the application', () => {
 test('a changed sample replaces the earlier one', () => {
   const before = modelOf({ samples: [sample(250), sample(500)] });
   const { samples } = applyMessage(before, account(sample(250, { lost: 2 }), sample(750)));
-  expect(lostWrites(samples, 'ioredis')).toEqual([2, 0, 0]);
+  expect(samples.map(({ lanes }) => lanes[0]?.lost)).toEqual([2, 0, 0]);
 });
 
 test('throughput is per second, and null for a disabled lane', () => {
@@ -213,15 +221,34 @@ test('throughput is per second, and null for a disabled lane', () => {
   expect(throughput(seen, 'ioredis')).toEqual([
     [250, 500, 750],
     [100, 0, null],
-    [null, 200, null],
   ]);
 });
 
-test('a disabled lane is plotted only while its losses are in the time range', () => {
-  const lanes = [laneState({ enabled: false })];
-  expect(plottedLanes(lanes, [sample(250, { lost: 1 })])).toEqual(lanes);
-  expect(plottedLanes(lanes, [sample(250)])).toEqual([]);
-});
+test.each(problems)(
+  '%s writes count within the time range, even as their lane is switched off',
+  (problem) => {
+    const seen = [
+      sample(250, { [problem]: 1 }),
+      sample(500, { [problem]: 2 }),
+      sample(750),
+      sample(1010, { [problem]: 3, enabled: false }),
+    ];
+    expect(problemsIn(seen, { from: 400, to: 1010 }, 'ioredis', problem)).toEqual([
+      { from: 400, to: 500, count: 2 },
+      { from: 750, to: 1010, count: 3 },
+    ]);
+  },
+);
+
+test.each(problems)(
+  'a disabled lane is plotted only while its %s writes are in the time range',
+  (problem) => {
+    const lanes = [laneState({ enabled: false })];
+    const seen = [sample(250, { [problem]: 1 }), sample(500)];
+    expect(plottedLanes(lanes, seen, { from: 0, to: 500 })).toEqual(lanes);
+    expect(plottedLanes(lanes, seen, { from: 300, to: 500 })).toEqual([]);
+  },
+);
 
 test.each([
   { width: 780, ticks: [0, 10, 20, 30, 40, 50, 60] },

@@ -58,9 +58,11 @@ test('the page explains the product, the diagram, the phases and each column', a
   expect(await page.locator('#topology + .caption').innerText()).toContain(
     'A stale master has been replaced',
   );
+  expect(await page.locator('#topology + .caption').innerText()).toContain('baseline lanes are not drawn');
   expect(await page.locator('.caption:has(+ #plots)').innerText()).toMatch(
-    /gray band.* red bars are failed writes.* red band.* visible time range/,
+    /gray band.* red bars mark failed writes.* striped band.* visible time range/,
   );
+  expect(await page.locator('#columns').innerText()).toMatch(/starts none while 2,000 .* 100 for the cache/);
   expect(await page.locator('#phases figcaption').innerText()).toContain('Phases of the failover');
   expect(await page.locator('#phases small:visible').count()).toBe(7);
   const [, ...headings] = await page.locator('#lanes thead th').allInnerTexts();
@@ -256,7 +258,8 @@ test('a disabled button shows its reason for as long as the reason applies', asy
 
 test('a lane can be disabled and enabled', async () => {
   const { page } = session;
-  // A lane with lost writes would keep its plot.
+  // A lane keeps its plot while it has failed or lost writes in the time range.
+  await page.locator('#span label', { hasText: '30 s' }).click();
   const toggle = page.locator('[data-lane=cache-manager] [role=switch]');
   const plot = page.locator('[data-plot=cache-manager]');
   await toggle.click();

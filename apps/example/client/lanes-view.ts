@@ -2,7 +2,7 @@ import type { LaneName, LaneState, Verdict } from '../src/page/messages.ts';
 import type { Model } from './model.ts';
 import { setLane } from './api.ts';
 import { type Attributes, html, setText } from './dom.ts';
-import { formatConnection, formatFailure } from './format.ts';
+import { formatConnection, formatCount, formatFailure } from './format.ts';
 import { cellText, columns, type Period, totalsOf } from './lane-columns.ts';
 
 /**
@@ -34,7 +34,7 @@ export function lanesView(host: HTMLElement): {
         lane.name,
         laneRow(lane, (change) => void request(lane.name, change)),
       );
-    host.replaceChildren(table(lanes, rows), note, legend());
+    host.replaceChildren(table(lanes, rows), note, legend(lanes));
   };
 
   const update = () => {
@@ -79,8 +79,13 @@ function table(lanes: readonly LaneState[], rows: ReadonlyMap<LaneName, ReturnTy
   );
 }
 
-function legend(): HTMLDListElement {
-  const rate = { heading: 'Per second', meaning: 'How many operations the lane starts each second.' };
+function legend(lanes: readonly LaneState[]): HTMLDListElement {
+  const limitOf = (kind: LaneState['kind']) =>
+    formatCount(lanes.find((lane) => lane.kind === kind)?.maxPending ?? 0);
+  const rate = {
+    heading: 'Per second',
+    meaning: `How many operations the lane starts each second. It starts none while ${limitOf('writes')} are waiting for a reply, or ${limitOf('cache')} for the cache.`,
+  };
   const entries = [rate, ...columns].map(({ heading, meaning }) =>
     html('div', {}, html('dt', {}, heading), html('dd', {}, meaning)),
   );

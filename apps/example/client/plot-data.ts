@@ -3,6 +3,10 @@ import type { LaneName, LaneSample, LaneState, PhaseMessage, Sample } from '../s
 /** A time range in Unix milliseconds. */
 export type Span = { from: number; to: number };
 
+/** What can go wrong with a write. */
+export const problems = ['failed', 'lost'] as const;
+export type Problem = (typeof problems)[number];
+
 export function within(samples: readonly Sample[], { from }: Span): readonly Sample[] {
   const first = samples.findIndex(({ at }) => at >= from);
   // Include one earlier sample, so that the line starts at the left edge.
@@ -15,35 +19,42 @@ export function timeTicks({ from, to }: Span, width: number): number[] {
   return Array.from({ length: steps + 1 }, (_, i) => from + ((to - from) * i) / steps);
 }
 
-/**
- * Timestamps, acknowledged per second, and failed per second. `null` if the lane was off or nothing failed.
- */
-export function throughput(
-  samples: readonly Sample[],
-  lane: LaneName,
-): [number[], (number | null)[], (number | null)[]] {
-  const perSecond = samples.map((message) => {
-    const sample = sampleOf(message, lane);
-    const factor = 1000 / message.intervalMs;
-    return sample?.enabled
-      ? { acknowledged: sample.acknowledged * factor, failed: sample.failed * factor }
-      : undefined;
-  });
+/** Timestamps, and acknowledged operations per second. `null` if the lane was off. */
+export function throughput(samples: readonly Sample[], lane: LaneName): [number[], (number | null)[]] {
   return [
     samples.map(({ at }) => at),
-    perSecond.map((each) => each?.acknowledged ?? null),
-    perSecond.map((each) => each?.failed || null),
+    samples.map((message) => {
+      const sample = sampleOf(message, lane);
+      return sample?.enabled ? (sample.acknowledged * 1000) / message.intervalMs : null;
+    }),
   ];
 }
 
-/** For each sample, how many of the writes that were acknowledged in its interval were later found to be lost. */
-export function lostWrites(samples: readonly Sample[], lane: LaneName): number[] {
-  return samples.map((sample) => sampleOf(sample, lane)?.lost ?? 0);
+/** The intervals of the time range in which a lane's writes failed, or were acknowledged and later lost. */
+export function problemsIn(
+  samples: readonly Sample[],
+  span: Span,
+  lane: LaneName,
+  problem: Problem,
+): (Span & { count: number })[] {
+  return samples.flatMap((sample, i) => {
+    const { at, intervalMs } = sample;
+    const count = sampleOf(sample, lane)?.[problem] ?? 0;
+    if (count === 0 || at < span.from) return [];
+    return { from: Math.max(span.from, samples[i - 1]?.at ?? at - intervalMs), to: at, count };
+  });
 }
 
-/** The enabled lanes, and the disabled ones that have lost writes in these samples. */
-export function plottedLanes(lanes: readonly LaneState[], samples: readonly Sample[]): LaneState[] {
-  return lanes.filter(({ name, enabled }) => enabled || lostWrites(samples, name).some((lost) => lost > 0));
+/** The enabled lanes, and the disabled ones that have failed or lost writes in the time range. */
+export function plottedLanes(
+  lanes: readonly LaneState[],
+  samples: readonly Sample[],
+  span: Span,
+): LaneState[] {
+  return lanes.filter(
+    ({ name, enabled }) =>
+      enabled || problems.some((each) => problemsIn(samples, span, name, each).length > 0),
+  );
 }
 
 /** The 99th percentile of each lane's latencies. `null`: nothing was acknowledged. */

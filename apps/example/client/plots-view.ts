@@ -34,7 +34,7 @@ export function plotsView(host: HTMLElement): {
     const to = shown.samples.at(-1)?.at ?? shown.at;
     const span = { from: to - spanMs, to };
     data = { span, samples: within(shown.samples, span), phases: shown.phases };
-    layOut(plottedLanes(shown.lanes, data.samples));
+    layOut(plottedLanes(shown.lanes, data.samples, span));
     for (const plot of plots) plot.draw();
   };
 

@@ -2,10 +2,18 @@ import type { LaneName, LaneState, PhaseMessage, Sample } from '../src/page/mess
 import uPlot from 'uplot';
 import { html, setText } from './dom.ts';
 import { formatCount, formatDuration } from './format.ts';
-import { drawLostWrites } from './lost-writes.ts';
 import { colorOf, fontOf } from './palette.ts';
 import { labelsHeight, phaseLines } from './phase-lines.ts';
-import { latencies, type Span, throughput, timeTicks } from './plot-data.ts';
+import {
+  latencies,
+  type Problem,
+  problems,
+  problemsIn,
+  type Span,
+  throughput,
+  timeTicks,
+} from './plot-data.ts';
+import { problemMarks } from './problem-marks.ts';
 
 /** The input of all plots. */
 export type PlotData = { span: Span; samples: readonly Sample[]; phases: readonly PhaseMessage[] };
@@ -42,20 +50,16 @@ export function throughputPlot(
 ): Plot {
   const color = () => colorOf(host, `--lane-${name}`);
   const fill = () => colorOf(host, `--fill-${name}`);
-  const danger = () => colorOf(host, '--danger');
   const steps = uPlot.paths.stepped?.({ align: -1 });
   const paths = steps ? { paths: steps } : {};
   const value = html('span', { class: 'value' });
-  const lost = html('span', { class: 'lost' });
-  host.append(
-    html('p', { class: 'legend', style: `--lane: var(--lane-${name})` }, title, ' ', value, ' ', lost),
-  );
+  const counts = problems.map((problem) => countLabel(name, problem, getData));
+  const parts = [value, ...counts.map(({ element }) => element)].flatMap((part) => [' ', part]);
+  host.append(html('p', { class: 'legend', style: `--lane: var(--lane-${name})` }, title, ...parts));
   // Shows the value at the cursor, or the latest one.
-  const showValue = ({ cursor, data: [times, acknowledged, failed] }: uPlot) => {
-    const at = cursor.idx ?? times.length - 1;
-    const rate = acknowledged?.[at];
-    const failedText = failed?.[at] ? `, ${formatCount(failed[at])} failed` : '';
-    setText(value, typeof rate !== 'number' ? '' : `${formatCount(rate)}/s${failedText}`);
+  const showValue = ({ cursor, data: [times, acknowledged] }: uPlot) => {
+    const rate = acknowledged?.[cursor.idx ?? times.length - 1];
+    setText(value, typeof rate !== 'number' ? '' : `${formatCount(rate)}/s`);
   };
 
   const options = baseOptions(width, stripHeight, getData, { labels: false });
@@ -65,18 +69,12 @@ export function throughputPlot(
       // Held operations complete in one burst. Clip that peak, or it would flatten the rest of the plot.
       scales: { ...options.scales, y: { range: [0, ratePerSecond * 1.8] } },
       axes: [{ show: false }, valueAxis(host, () => [ratePerSecond], formatCount)],
-      series: [
-        {},
-        { stroke: color, fill, width: 1.5, points: { show: false }, ...dashOf(name), ...paths },
-        { stroke: danger, fill: danger, width: 1.5, points: { show: false }, ...paths },
-      ],
-      hooks: {
-        setCursor: [showValue],
-        setData: [showValue],
-        draw: [(self) => drawLostWrites(self, lost, getData().samples, name)],
-      },
+      series: [{}, { stroke: color, fill, width: 1.5, points: { show: false }, ...dashOf(name), ...paths }],
+      hooks: { setCursor: [showValue], setData: [showValue, ...counts.map(({ update }) => update)] },
+      // Last, because writes usually fail at a phase of a failover, whose line would cover the bar.
+      plugins: [...(options.plugins ?? []), problemMarks(getData, name)],
     },
-    [[], [], []],
+    [[], []],
     host,
   );
   return wrap(host, plot, stripHeight, () => throughput(getData().samples, name));
@@ -118,6 +116,17 @@ export function latencyPlot(
   );
   const names = lanes.map(({ name }) => name);
   return wrap(host, plot, latencyHeight, () => latencies(getData().samples, names));
+}
+
+/** The number of a lane's failed or lost writes in the time range. */
+function countLabel(lane: LaneName, problem: Problem, getData: GetData) {
+  const element = html('span', { class: problem });
+  const update = () => {
+    const { samples, span } = getData();
+    const total = problemsIn(samples, span, lane, problem).reduce((sum, { count }) => sum + count, 0);
+    setText(element, total > 0 ? `${formatCount(total)} ${problem}` : '');
+  };
+  return { element, update };
 }
 
 function baseOptions(
