@@ -13,16 +13,20 @@ import { canPrecedeWait, isClientWrite, noOpFailure, replicatedNoOp } from './wa
  */
 
 /**
- * Each repetition lasts as long as all earlier ones, within these limits. On Redis 7.0, a new `WAIT` also waits for the
- * later writes of other clients, so a lagging replica would never satisfy a short one.
+ * A repetition is long, because before Redis 7.2 it also waits for later writes of other clients. A lagging replica would
+ * never satisfy a series of short ones.
  */
-const repeatedWaitMs = { min: 100, max: 5000 } as const;
+const repeatedWaitMs = { first: 100, later: defaultDurableTimeoutMs } as const;
+
+/** A client that has ended its side may be gone, and must not keep its connection for a long timeout. */
+const maxWaitAfterEndMs = 60_000;
 
 /** The writes that share a `WAIT`. */
 interface Group {
   readonly writes: readonly Exchange[];
   readonly options: ParsedDurable;
-  confirmation: Confirmation;
+  /** An object of its own, because the connection keeps it, and must not keep the writes. */
+  readonly result: { confirmation: Confirmation };
   waitedMs: number;
 }
 
@@ -56,16 +60,17 @@ export function addDurableWaits(draft: Draft, durable: ParsedDurable): void {
 
 function addWait(draft: Draft, writes: readonly Exchange[], options: ParsedDurable): void {
   const { engine, connection } = draft;
-  const group: Group = { writes, options, confirmation: { status: 'pending' }, waitedMs: 0 };
-  for (const write of writes) write.durable = group;
-  connection.lastDurable = group;
+  const group: Group = { writes, options, result: { confirmation: { status: 'pending' } }, waitedMs: 0 };
+  for (const write of writes) write.durable = group.result;
+  connection.lastDurable = group.result;
   const need = needForNoOp(draft, writes);
   if (need !== 'none')
     insert(draft, replicatedNoOp, (text) => {
       const reason = noOpFailure(draft, text);
-      if (reason !== undefined && need === 'required') group.confirmation = { status: 'failed', reason };
+      if (reason !== undefined && need === 'required')
+        group.result.confirmation = { status: 'failed', reason };
     });
-  const maxMs = repeatsWaits(engine, connection) ? repeatedWaitMs.min : Infinity;
+  const maxMs = repeatsWaits(engine, connection) ? repeatedWaitMs.first : Infinity;
   insert(draft, ...nextWait(draft, group, maxMs));
 }
 
@@ -75,15 +80,15 @@ function nextWait(draft: Draft, group: Group, maxMs: number): [Request, (text: s
   const { replicas: wanted, timeoutMs } = group.options;
   const replicas = wanted === 'all' ? Math.max(1, engine.facts.topology().promotableReplicas ?? 1) : wanted;
   const waitMs = Math.ceil(Math.min(maxMs, timeoutMs - group.waitedMs));
-  const fail = (reason: string): void => void (group.confirmation = { status: 'failed', reason });
+  const fail = (reason: string): void => void (group.result.confirmation = { status: 'failed', reason });
   const onReply = (text: string): void => {
     if (engine.inherited === 'writes in doubt') engine.inherited = 'session';
     const count = Number(text.slice(1));
     connection.hasWaitTimedOut = count < replicas;
     group.waitedMs += waitMs;
-    if (group.confirmation.status !== 'pending') return;
+    if (group.result.confirmation.status !== 'pending') return;
     if (text.startsWith('-')) fail(`WAIT failed: ${text.slice(1).trim()}`);
-    else if (count >= replicas) group.confirmation = { status: 'confirmed' };
+    else if (count >= replicas) group.result.confirmation = { status: 'confirmed' };
     else if (keepsWaiting(draft, group)) repeatWait(beginBatch(engine, connection), group);
     else
       fail(
@@ -94,10 +99,8 @@ function nextWait(draft: Draft, group: Group, maxMs: number): [Request, (text: s
 }
 
 function keepsWaiting({ engine, connection }: Draft, { writes, options, waitedMs }: Group): boolean {
-  // A client that has ended its side must not keep the process alive indefinitely.
-  const isLimited = options.timeoutMs === Infinity && engine.input === 'ended';
   return (
-    waitedMs < (isLimited ? defaultDurableTimeoutMs : options.timeoutMs) &&
+    waitedMs < Math.min(options.timeoutMs, engine.input === 'ended' ? maxWaitAfterEndMs : Infinity) &&
     writes.some(acknowledgesWrite) &&
     connection === servingConnection(engine) &&
     connection.status === 'open' &&
@@ -106,7 +109,7 @@ function keepsWaiting({ engine, connection }: Draft, { writes, options, waitedMs
 }
 
 function repeatWait(draft: Draft, group: Group): void {
-  addInternal(draft, ...nextWait(draft, group, Math.min(group.waitedMs, repeatedWaitMs.max)));
+  addInternal(draft, ...nextWait(draft, group, repeatedWaitMs.later));
   writeBatch(draft, 0);
 }
 

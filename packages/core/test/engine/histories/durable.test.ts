@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { runHistory } from '../history.ts';
-import type { TestOptions } from '../support.ts';
+import { Pipeline, resp, type TestOptions } from '../support.ts';
 
 const limited = { durable: { replicas: 1, timeoutMs: 500 } };
 const unlimited = { durable: { replicas: 1, timeoutMs: Infinity } };
 const refusal = '-NOREPLICAS Not enough good replicas to write.';
 
-/** A `WAIT` of each duration after the first, of which none finds a replica. */
-const repetitions = (...durations: number[]): string =>
-  durations.map((ms) => `A: :0\n      to A: WAIT 1 ${ms}`).join('\n    ');
+/** `WAIT` finds no replica, and is repeated. */
+const repetitions = (count: number, ms: number): string =>
+  Array.from({ length: count }, () => `A: :0\n      to A: WAIT 1 ${ms}`).join('\n    ');
 
 test.each<[title: string, options: TestOptions, history: string]>([
   [
@@ -21,14 +21,14 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: SET a 1, PUBLISH, WAIT 1 100
     A: +OK|:0
     client: GET a
-    ${repetitions(100, 200, 400, 800, 1600, 3200, 5000, 5000, 5000)}
+    ${repetitions(8, 10_000)}
     A: :1
       to A: GET a
       to client: +OK`,
   ],
   [
     "a long timeout is divided too, and each WAIT for 'all' counts the replicas again",
-    { durable: { replicas: 'all', timeoutMs: 10_001 } },
+    { durable: { replicas: 'all', timeoutMs: 30_000 } },
     `
     open A
       connected
@@ -36,10 +36,10 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: SET a 1
       to A: SET a 1, PUBLISH, WAIT 2 100
     A: +OK|:0|:1
-      to A: WAIT 2 100
+      to A: WAIT 2 10000
     replicas 1
     A: :1
-      to A: WAIT 1 200
+      to A: WAIT 1 10000
     A: :1
       to client: +OK`,
   ],
@@ -52,7 +52,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: SET a 1, BLPOP q 0, MULTI, INCR a
       to A: SET a 1, PUBLISH, WAIT 1 100
     A: +OK|:0|:0
-      to A: WAIT 1 100
+      to A: WAIT 1 10000
     A: :1
       to A: BLPOP q 0, PUBLISH, WAIT 1 100
       to client: +OK
@@ -85,7 +85,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: *-1`,
   ],
   [
-    'after the end of the input, the usual limit applies',
+    'after the end of the input, a write waits for a minute',
     unlimited,
     `
     open A
@@ -94,7 +94,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: SET a 1, PUBLISH, WAIT 1 100
     end
     A: +OK|:0
-    ${repetitions(100, 200, 400, 800, 1600, 3200, 5000)}
+    ${repetitions(6, 10_000)}
     A: :0
       to client: -IN_DOUBT
       closed`,
@@ -111,7 +111,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     hold A 10
       to A: INFO
     A: :0|info(5)
-      to A: WAIT 1 100
+      to A: WAIT 1 10000
     move A
       dial
     A: :0
@@ -137,7 +137,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: +OK|+QUEUED|-EXECABORT|-ERR refused`,
   ],
   [
-    'a write that runs after a timeout gets the whole timeout, and no more',
+    'a write that runs after a timeout gets the rest of the timeout in one WAIT',
     limited,
     `
     open A
@@ -149,7 +149,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: SET a 2
       to A: SET a 2, PUBLISH, WAIT 1 100
     A: +OK|:0
-    ${repetitions(100, 200, 100)}
+    ${repetitions(1, 400)}
     A: :0
       to client: -IN_DOUBT
     client: SET a 3
@@ -162,4 +162,11 @@ test.each<[title: string, options: TestOptions, history: string]>([
 ])('%s', (_, options, history) => {
   const { actual, expected } = runHistory(history, options);
   expect(actual).toBe(expected);
+});
+
+test('a connection does not keep its last durable writes', () => {
+  const pipeline = new Pipeline(limited);
+  pipeline.send(['SET a 1']);
+  pipeline.receive(resp('+OK|:0|:1'));
+  expect(pipeline.main.lastDurable).toEqual({ confirmation: { status: 'confirmed' } });
 });
