@@ -1,4 +1,4 @@
-import type { Read, Writer } from '../client/writer.ts';
+import type { Read } from '../client/writer.ts';
 import type { Promotion, RedisNode, Run } from '../servers/redis-node.ts';
 import type { Simulation } from '../simulation.ts';
 import { exceptions, type Loss } from './exceptions.ts';
@@ -26,16 +26,16 @@ export function judgeReads(simulation: Simulation, master: RedisNode): Set<strin
   );
   const positions = new Map(master.list.map((tag, at) => [tag, at] as const).toReversed());
   const writes = writers.flatMap((writer) => writer.writes).filter(({ reply }) => reply?.startsWith(':'));
-  const lastRuns = new Map<Writer, Run>();
+  const lastRuns = new Map<Read['client'], Run>();
   for (const read of writers.flatMap(({ reads }) => reads)) {
     const run = runs.get(read.tag)?.find(({ reply }) => reply === read.reply);
     if (read.reply?.startsWith('-') && !mayFail(simulation, read))
       checker.fail('only a pause', `${read.tag}, called at ${read.calledAt.toFixed(1)}, got ${read.reply}`);
     if (!run) continue;
-    const earlier = lastRuns.get(read.writer);
+    const earlier = lastRuns.get(read.client);
     if (earlier && keepsOrder(read) && isOlder(run, earlier))
       checker.fail('reads stay in order', `${describe(read, run)}, and misses what ${earlier.tag} saw`);
-    lastRuns.set(read.writer, run);
+    lastRuns.set(read.client, run);
     const length = Number.parseInt(run.reply);
     const missed = master.lineage.find((one) => one.at < read.calledAt && !run.lineage.includes(one));
     const unseen = writes.find(

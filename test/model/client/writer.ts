@@ -28,7 +28,10 @@ export interface Write {
   wasReplicated?: boolean;
 }
 
-export type Read = Pick<Write, 'tag' | 'writer' | 'calledAt' | 'reply' | 'repliedAt'>;
+export interface Read extends Pick<Write, 'tag' | 'writer' | 'calledAt' | 'reply' | 'repliedAt'> {
+  /** A writer gets a second client if a stall makes the application start twice. */
+  readonly client: object | undefined;
+}
 
 const sparseEveryMs = 400;
 const maxPending = 100;
@@ -101,7 +104,12 @@ export class Writer {
 
   async #read(): Promise<void> {
     const { clock, trace } = this.#world;
-    const read: Read = { tag: `${this.#name}-read${this.reads.length}`, writer: this, calledAt: clock.now };
+    const read: Read = {
+      tag: `${this.#name}-read${this.reads.length}`,
+      writer: this,
+      client: this.#client,
+      calledAt: clock.now,
+    };
     this.reads.push(read);
     this.#pending++;
     read.reply = (await this.#client?.send('LLEN', 'list', read.tag)) ?? '';
