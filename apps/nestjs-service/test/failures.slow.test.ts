@@ -1,9 +1,13 @@
+import { BullModule, getQueueToken } from '@nestjs/bullmq';
 import { CACHE_MANAGER } from '@nestjs/cache-manager';
-import type { Resolver } from '@switchmaster/core';
+import { type Resolver, retryInDoubt } from '@switchmaster/core';
 import { getRedisToken, getResolverToken } from '@switchmaster/nestjs';
 import { eventually, until, Writer, type Cluster } from '@switchmaster/testing';
+import type { Queue } from 'bullmq';
 import type { Cache } from 'cache-manager';
+import { io } from 'socket.io-client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { OrdersGateway } from '../src/orders/orders.gateway.js';
 import { OrdersProcessor } from '../src/orders/orders.processor.js';
 import { OrdersService } from '../src/orders/orders.service.js';
 import { RateLimitStorage } from '../src/redis/rate-limit.storage.js';
@@ -79,8 +83,9 @@ describe.each(libraries)('with %s', (library) => {
     150_000,
   );
 
-  test('accepted orders are shipped while no replica confirms writes', async () => {
+  test('accepted orders are shipped once a replica is back, and events are delivered meanwhile', async () => {
     const cluster = await startServers(withoutFailover);
+    const [master, replicas] = [await cluster.master(), await cluster.replicas()];
     const firstJob = Promise.withResolvers<void>();
     const run = vi.spyOn(OrdersProcessor.prototype, 'process').mockReturnValue(firstJob.promise);
     onTestFinished(() => run.mockRestore());
@@ -90,9 +95,44 @@ describe.each(libraries)('with %s', (library) => {
 
     await stopReplicas(cluster);
     firstJob.resolve();
-    const completed = async () => (await cluster.master()).command('ZCARD', 'bull:orders:completed');
-    await eventually(async () => expect(await completed()).toBe(3), { timeoutMs: 20_000 });
+    const completed = () => master.command('ZCARD', 'bull:orders:completed');
+    await eventually(async () => expect(await completed()).toBe(1));
+    const socket = io((await startService(library)).url, { transports: ['websocket'] });
+    onTestFinished(() => void socket.close());
+    const shipped = vi.fn<() => void>();
+    socket.on('shipped', shipped);
+    await eventually(() => {
+      app.get(OrdersGateway).announceShipment({ id: 1, item: 'tea' });
+      expect(shipped).toHaveBeenCalled();
+    });
+    expect(run).toHaveBeenCalledOnce();
+
+    for (const replica of replicas) await cluster.restart(replica);
+    await eventually(async () => expect(await completed()).toBe(3), { timeoutMs: 30_000 });
     expect(run).toHaveBeenCalledTimes(3);
+  });
+
+  test('a crash loses no job of a queue from registerQueue()', async () => {
+    const cluster = await startServers({ sentinels: 1, downAfterMs: 2000 });
+    const [master, replicas] = [await cluster.master(), await cluster.replicas()];
+    const { app } = await startService(library, { imports: [BullModule.registerQueue({ name: 'mails' })] });
+    const mails = app.get<Queue>(getQueueToken('mails')).on('error', () => {});
+    await mails.add('welcome', {}, { jobId: 'first' });
+
+    // With a wrong password, the replicas cannot reconnect.
+    const setPassword = (value: string) =>
+      Promise.all(replicas.map((replica) => replica.command('CONFIG', 'SET', 'masterauth', value)));
+    const [, password] = (await master.command('CONFIG', 'GET', 'masterauth')) as [string, string];
+    await setPassword('wrong');
+    await master.command('CLIENT', 'KILL', 'TYPE', 'replica');
+    const added = retryInDoubt(() => mails.add('welcome', {}, { jobId: 'second' }));
+    await until(() => master.command('EXISTS', 'bull:mails:second'));
+    await cluster.kill(master);
+    await setPassword(password);
+    await cluster.masterAfter(master);
+
+    await added;
+    expect(await mails.getRanges(['waiting'], 0, -1, true)).toEqual(['first', 'second']);
   });
 
   test('the limiter starts a count of its own while Redis cannot count, fires no alert, and keeps its count', async () => {
@@ -225,24 +265,26 @@ describe.each(libraries)('with %s', (library) => {
     await eventually(() => expect(closed).toHaveBeenCalled(), { timeoutMs: 30_000 });
   });
 
-  test.each(['crash', 'hang'] as const)(
-    'after a %s, a running job does not block the shutdown',
-    async (fault) => {
-      const cluster = await startServers(withoutFailover);
-      const job = Promise.withResolvers<void>();
-      const run = vi.spyOn(OrdersProcessor.prototype, 'process').mockReturnValue(job.promise);
-      onTestFinished(() => run.mockRestore());
-      const { app, queue } = await startService(library);
-      await eventually(() => queue.add('ship', {}, { jobId: 'order-1' }), { timeoutMs: 30_000 });
-      await until(() => run.mock.calls.length > 0);
-      await faults[fault](cluster);
+  test.each([
+    'the master is down',
+    'the master hangs',
+    'no replica confirms writes',
+    'the master refuses writes without a replica',
+  ] as const)('while %s, a running job does not block the shutdown', async (outage) => {
+    const cluster = await startServers(withoutFailover);
+    const job = Promise.withResolvers<void>();
+    const run = vi.spyOn(OrdersProcessor.prototype, 'process').mockReturnValue(job.promise);
+    onTestFinished(() => run.mockRestore());
+    const { app, queue } = await startService(library);
+    await eventually(() => queue.add('ship', {}, { jobId: 'order-1' }), { timeoutMs: 30_000 });
+    await until(() => run.mock.calls.length > 0);
+    await outages[outage](cluster);
 
-      const closed = vi.fn<() => void>();
-      void app.close().then(closed);
-      job.resolve();
-      await eventually(() => expect(closed).toHaveBeenCalled(), { timeoutMs: 30_000 });
-    },
-  );
+    const closed = vi.fn<() => void>();
+    void app.close().then(closed);
+    job.resolve();
+    await eventually(() => expect(closed).toHaveBeenCalled(), { timeoutMs: 30_000 });
+  });
 
   test('in an outage, an order that the shutdown interrupts gets 503', async () => {
     const cluster = await startServers(withoutFailover);

@@ -187,7 +187,7 @@ describe.each(libraries)('with %s', (library) => {
 
   test("the rate limit does not apply to socket.io's messages, with or without a payload", async () => {
     await startServers(servers);
-    const service = await startService(library, [GreetingGateway]);
+    const service = await startService(library, { providers: [GreetingGateway] });
     const socket = io(service.url, { transports: ['websocket'], ackTimeout: 20_000 });
     onTestFinished(() => void socket.close());
 

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { getQueueToken } from '@nestjs/bullmq';
-import type { INestApplication, Provider } from '@nestjs/common';
+import type { INestApplication, ModuleMetadata } from '@nestjs/common';
 import { Test } from '@nestjs/testing';
 import { register } from '@prometheus-io/client';
 import type { Queue } from 'bullmq';
@@ -24,14 +24,17 @@ export interface Service {
 }
 
 /** Starts an instance of the service, which closes when the test ends. */
-export async function startService(library: string, providers: Provider[] = []): Promise<Service> {
+export async function startService(
+  library: string,
+  { imports = [], providers = [] }: ModuleMetadata = {},
+): Promise<Service> {
   // The cache prints a warning in each outage.
   const warnings = vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => warnings.mockRestore());
 
   const logError = vi.fn<(error: unknown) => void>();
   const wiring = (await import(`../src/redis/${library}.module.ts`)) as { RedisModule: typeof RedisModule };
-  const module = await Test.createTestingModule({ imports: [AppModule], providers })
+  const module = await Test.createTestingModule({ imports: [AppModule, ...imports], providers })
     .overrideModule(RedisModule)
     .useModule(wiring.RedisModule)
     .setLogger({ log() {}, warn() {}, error: logError })

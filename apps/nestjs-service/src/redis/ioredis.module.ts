@@ -26,9 +26,10 @@ const connection = SwitchmasterModule.forRootAsync({
 });
 
 const clients = SwitchmasterModule.forFeature({
-  // BullMQ's worker and socket.io expect clients that resend their commands, and have no timeout.
-  // With `durable`, the worker would fail jobs without running them while no replica confirms writes.
-  resending: ioredis({ maxRetriesPerRequest: null }),
+  // BullMQ's workers, and the queues of `registerQueue()`. Without a timeout, it waits until a replica has each write.
+  resending: ioredis({ durable: true, maxRetriesPerRequest: null }),
+  // socket.io expects clients that resend too. Its events must not queue behind a write that waits for a replica.
+  publisher: ioredis({ maxRetriesPerRequest: null }),
   subscriber: ioredis({ maxRetriesPerRequest: null }),
   // The store has its own timeouts, and its client must not resend a write that it has given up on.
   cache: ioredis({ autoResendUnfulfilledCommands: false }),

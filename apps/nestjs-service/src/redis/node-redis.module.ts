@@ -30,9 +30,10 @@ const connection = SwitchmasterModule.forRootAsync({
 });
 
 const clients = SwitchmasterModule.forFeature({
-  // BullMQ's worker and socket.io expect clients that resend their commands, and have no timeout.
-  // With `durable`, the worker would fail jobs without running them while no replica confirms writes.
-  resending: nodeRedis({ repeat: true, commandOptions: { timeout: 0 } }),
+  // BullMQ's workers, and the queues of `registerQueue()`. Without a timeout, it waits until a replica has each write.
+  resending: nodeRedis({ durable: true, repeat: true, commandOptions: { timeout: 0 } }),
+  // socket.io expects clients that resend too. Its events must not queue behind a write that waits for a replica.
+  publisher: nodeRedis({ repeat: true, commandOptions: { timeout: 0 } }),
   subscriber: nodeRedis({ repeat: true, commandOptions: { timeout: 0 } }),
   // The store has its own timeouts, and its client must not resend a write that it has given up on.
   cache: nodeRedis(),

@@ -12,7 +12,7 @@ export class RedisIoAdapter extends IoAdapter {
 
   override createIOServer(port: number, options?: Partial<ServerOptions>): Server {
     const redis = this.app.get(SwitchmasterService);
-    const publisher = redis.getClient({ client: 'resending' });
+    const publisher = redis.getClient({ client: 'publisher' });
     const subscriber = redis.getClient({ client: 'subscriber' });
     return super.createIOServer(port, options).adapter(createAdapter(publisher, subscriber));
   }
