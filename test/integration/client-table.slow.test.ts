@@ -35,7 +35,7 @@ const promises: Readonly<Record<string, Promises>> = {
     inFlight: 'runs once',
     inOutage: 'runs once',
   },
-  "A queue's worker": { unreplicated: 'lost', inFlight: 'runs once', inOutage: 'runs once' },
+  "A queue's worker": { unreplicated: notLost, inFlight: 'runs once', inOutage: 'runs once' },
   [quickUse]: { unreplicated: 'lost', inFlight: 'fails', inOutage: 'fails' },
 };
 

@@ -66,7 +66,7 @@ async function lockRecipe({ sentinels }: Cluster): Promise<WithLock> {
   const client = `import { createRedis } from '@switchmaster/ioredis';
     export const redis = createRedis({ name: 'mymaster', sentinels: ['s1:26379'] }, { durable: true });
     redis.on('error', () => {});
-    const send = (client, ...args) => client.call(...args);`;
+    const runScript = (client, script, keys, ...args) => client.eval(script, keys.length, keys, args);`;
   const code = `${client}\n${example.code}`;
   const { exports } = await runExample({ ...example, code }, { from: import.meta.url, sentinels });
   const { redis, withLock } = exports as { redis: Redis; withLock: WithLock };

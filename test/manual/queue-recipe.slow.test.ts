@@ -119,33 +119,41 @@ async function workWithoutReplicas(
   return { cluster, master, reconnect };
 }
 
+/** Resolves when the master has given the worker a job, and the worker keeps waiting for a replica. */
+async function untilFetched(master: ClusterNode): Promise<void> {
+  await eventually(async () => expect(await master.command('LLEN', 'bull:letters:active')).toBe(1), wait);
+  await master.command('CONFIG', 'RESETSTAT');
+  await eventually(
+    async () => expect(await master.command('INFO', 'commandstats')).toContain('cmdstat_wait'),
+    wait,
+  );
+}
+
 async function untilCompleted(master: ClusterNode): Promise<void> {
   const count = (): Promise<unknown> => master.command('ZCARD', 'bull:letters:completed');
   await eventually(async () => expect(await count()).toBe(letters.length), wait);
 }
 
 describe.each(libraries)("with %s, the recipe's worker", { timeout: 120_000 }, (library) => {
-  test('runs each acknowledged job once while no replica confirms writes', async () => {
+  test('runs no job whose start no replica has, and each job once when they are back', async () => {
     const started: string[] = [];
-    const { master } = await workWithoutReplicas(library, (line) => started.push(line));
+    const { master, reconnect } = await workWithoutReplicas(library, (line) => started.push(line));
+    await untilFetched(master);
+    expect(started).toEqual([]);
 
+    await reconnect();
     await untilCompleted(master);
     expect(started).toEqual(lines);
   });
 
-  test('runs the jobs again whose progress a crash has lost, and fails none', async () => {
-    // The third job is running at the crash, and the fourth is waiting.
-    const crash = Promise.withResolvers<void>();
+  test('runs each job once if a crash loses the start of the first', async () => {
     const started: string[] = [];
-    const run = (line: string): unknown => started.push(line) === 3 && crash.promise;
-    const { cluster, master, reconnect } = await workWithoutReplicas(library, run);
-    await eventually(() => expect(started).toHaveLength(3), wait);
+    const { cluster, master, reconnect } = await workWithoutReplicas(library, (line) => started.push(line));
+    await untilFetched(master);
 
     await cluster.kill(master);
-    crash.resolve();
     await reconnect();
-
     await untilCompleted(await cluster.masterAfter(master));
-    expect(started).toEqual([...lines.slice(0, 3), ...lines]);
+    expect(started).toEqual(lines);
   });
 });

@@ -13,7 +13,12 @@ type Id = string | number;
 interface Recipes {
   readonly resolver: Resolver;
   readonly redis: unknown;
-  readonly send: (client: unknown, ...args: unknown[]) => Promise<unknown>;
+  readonly runScript: (
+    client: unknown,
+    script: string,
+    keys: string[],
+    ...args: unknown[]
+  ) => Promise<unknown>;
   readonly cache: Cache;
   readonly queue: Queue;
   readonly sendLetter: (to: string, id?: Id) => Promise<Job>;
@@ -166,14 +171,6 @@ describe.each(libraries)('with %s', (library: Library) => {
   });
 
   describe('sessions and codes', () => {
-    test("a session is found and ended with a client's keyPrefix", async () => {
-      const { logIn, userOf, logOut } = await load('sessions', (code) =>
-        code.replace('durable: true', "durable: true, keyPrefix: 'app:'"),
-      );
-      const id = await logIn('ada');
-      expect([await userOf(id), await logOut(id), await keys('*')]).toEqual(['ada', 1, []]);
-    });
-
     test('a code logs in only its own user, once, also if it was saved as a number', async () => {
       const { saveCode, useCode } = await load('sessions');
       await saveCode('ada:x', '123456');
@@ -215,10 +212,49 @@ describe.each(libraries)('with %s', (library: Library) => {
     });
   });
 
-  test('send() passes a buffer on unchanged', async () => {
-    const { send, redis } = await load('lock');
-    await send(redis, 'SET', 'bytes', Buffer.of(0xff, 0xfe, 0));
+  test('runScript() passes a buffer on unchanged', async () => {
+    const { runScript, redis } = await load('lock');
+    await runScript(redis, "redis.call('SET', KEYS[1], ARGV[1])", ['bytes'], Buffer.of(0xff, 0xfe, 0));
     expect(await master.command('STRLEN', 'bytes')).toBe(3);
+  });
+
+  describe("with the clients' keyPrefix", () => {
+    const loadWith = (prefix: string, name: string): Promise<Recipes> =>
+      load(name, (code) =>
+        code.replaceAll(/create\w+\((?:resolver|deployment), \{/g, `$& keyPrefix: '${prefix}',`),
+      );
+
+    test('a session and a code are valid only under their own prefix', async () => {
+      const [shop, admin] = [await loadWith('shop:', 'sessions'), await loadWith('admin:', 'sessions')];
+      const id = await shop.logIn('ada');
+      await shop.saveCode('ada', 1);
+      expect([await admin.userOf(id), await admin.logOut(id), await admin.useCode('ada', 1)]).toEqual([
+        null,
+        0,
+        false,
+      ]);
+      expect([await shop.userOf(id), await shop.logOut(id), await shop.useCode('ada', 1)]).toEqual([
+        'ada',
+        1,
+        true,
+      ]);
+      expect(await keys('*')).toEqual(['shop:code:ada:1']);
+    });
+
+    test('the keys of a counter, a lock and a limit have the prefix', async () => {
+      const { add } = await loadWith('shop:', 'counter');
+      const { withLock } = await loadWith('shop:', 'lock');
+      const { isAllowed } = await loadWith('shop:', 'limiter');
+      await add('stock', 1, 'delivery');
+      // On a busy machine, the limiter can count in the process.
+      await until(async () => (await isAllowed('ada', 1000, 60_000)) && (await keys('*limit*')).length > 0);
+      expect(await withLock('report', async () => (await keys('*')).toSorted())).toEqual([
+        'shop:limit:1000:ada',
+        'shop:lock:report',
+        'shop:op:stock:delivery',
+        'shop:stock',
+      ]);
+    });
   });
 
   describe('the lock', () => {
@@ -325,7 +361,9 @@ describe.each(libraries)('with %s', (library: Library) => {
       onTestFinished(() => own.stop());
       const [, client = 'quick'] = /login attempts, use `(\w+)` instead of `quick`/.exec(page) ?? [];
       const { isAllowed, resolver } = (await loadRecipe(own, library, 'limiter', (code) =>
-        code.replace('send(quick', `send(${client}`).replace('.catch(() => countLocally(name, ttl))', ''),
+        code
+          .replace('runScript(quick', `runScript(${client}`)
+          .replace('.catch(() => countLocally(name, ttl))', ''),
       )) as Recipes;
       const attempts = (count: number): Promise<number> => passed(count, () => isAllowed('ada', 5, 600_000));
       expect(await attempts(2)).toBe(2);

@@ -18,7 +18,7 @@ const blocks = blocksOf(await readPage('recipes'), 'js');
 /** Runs the calls that the test sends. The recipe's job returns what `console.log()` does, so it runs until `finishJob()`. */
 const main = `
   import { createInterface } from 'node:readline';
-  import './app.mjs';
+  import { port } from './app.mjs';
   const files = ['cache', 'queue', 'counter', 'sessions', 'lock', 'limiter'];
   for (const file of files) Object.assign(globalThis, await import('./' + file + '.mjs'));
   const job = Promise.withResolvers();
@@ -85,7 +85,8 @@ async function startService(
     const [, name = '', only = library] = /^\/\/ (\w+\.mjs)(?:, for (\S+))?/.exec(code) ?? [];
     // On a busy machine, loading the sources can use up the 10 s for the startup.
     const adjusted = code.replaceAll('15_000', String(timeoutMs)).replace('10_000', String(wait.timeoutMs));
-    if (only === library) await writeFile(join(folder, name), adjusted);
+    const added = name === 'app.mjs' ? '\nexport const { port } = server.address();' : '';
+    if (only === library) await writeFile(join(folder, name), adjusted + added);
   }
   const service = new Service(folder, {
     ...localVariables(cluster),
@@ -139,6 +140,30 @@ describe.each(libraries)('with %s', { timeout: 240_000 }, (library) => {
       await service.run('finishJob()');
       expect(await service.exitCode()).toBe(0);
     });
+  });
+
+  test.each([0, 1])(
+    'without a replica, and with min-replicas-to-write %i, the process ends although a job is running',
+    async (minReplicas) => {
+      const { service, cluster } = await startService(library);
+      await service.complete("sendLetter('Ada', 'order-1')");
+      await service.untilPrinted('working');
+      await (await cluster.master()).command('CONFIG', 'SET', 'min-replicas-to-write', minReplicas);
+      for (const replica of await cluster.replicas()) await cluster.kill(replica);
+      service.process.kill('SIGTERM');
+      await service.run('finishJob()');
+      expect(await service.exitCode()).toBe(0);
+    },
+  );
+
+  test('a request gets status 503 in an outage, and 500 for another error', async () => {
+    const { service, cluster } = await startService(library);
+    const master = await cluster.master();
+    await master.command('SET', 'visits', 'no number');
+    const status = "fetch('http://127.0.0.1:' + port).then(({ status }) => status)";
+    await until(async () => (await service.run(status)) === '500', wait);
+    await cluster.kill(master);
+    expect(await service.run(status)).toBe('503');
   });
 
   const timeoutMs = 8000;
