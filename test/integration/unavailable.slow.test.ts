@@ -120,16 +120,13 @@ async function errorOf(call: Promise<unknown>): Promise<unknown> {
   return result.reason;
 }
 
-async function expectUnavailable(...calls: Promise<unknown>[]): Promise<void> {
+/** The errors of these calls for which `isUnavailable()` is false. */
+async function otherErrors(...calls: Promise<unknown>[]): Promise<string[]> {
   const errors = await Promise.all(calls.map(errorOf));
-  expect(errors.filter((error) => !isUnavailable(error))).toEqual([]);
+  return errors.filter((error) => !isUnavailable(error)).map(String);
 }
 
-async function expectOrdinary(call: Promise<unknown>, message: RegExp): Promise<void> {
-  const error = await errorOf(call);
-  expect(String(error)).toMatch(message);
-  expect(isUnavailable(error)).toBe(false);
-}
+const one = (message: RegExp): unknown[] => [expect.stringMatching(message)];
 
 async function configure(name: string, value: number | string, usual: number | string): Promise<void> {
   await master.command('CONFIG', 'SET', name, value);
@@ -160,14 +157,14 @@ describe.each(Object.entries(libraries))('with %s', (library, create) => {
   describe('Redis is unavailable', () => {
     test('if the master has crashed, however the client gives up', async () => {
       const variants: Options[] = [{}, { fails: 'at once' }, { fails: 'after a retry' }];
-      const clients = await Promise.all(variants.map((one) => connect({ ...one, timeoutMs: 1000 })));
+      const clients = await Promise.all(variants.map((options) => connect({ ...options, timeoutMs: 1000 })));
       await cluster.kill(master);
       onTestFinished(async () => void (await cluster.restart(master)));
       // The first calls can be in flight when the client notices the crash.
       for (let round = 0; round < 2; round++)
-        await expectUnavailable(
-          ...clients.flatMap(({ send }) => [send('GET', 'a'), send('INCR', 'counter')]),
-        );
+        expect(
+          await otherErrors(...clients.flatMap(({ send }) => [send('GET', 'a'), send('INCR', 'counter')])),
+        ).toEqual([]);
     });
 
     test('if the master does not reply in time', async () => {
@@ -176,37 +173,41 @@ describe.each(Object.entries(libraries))('with %s', (library, create) => {
       if (library !== 'node-redis 5') clients.push(await connect({ timeoutMs: 500 }));
       await cluster.freeze(master);
       onTestFinished(() => cluster.thaw(master));
-      await expectUnavailable(...clients.flatMap(({ send }) => [send('GET', 'a'), send('INCR', 'counter')]));
+      expect(
+        await otherErrors(...clients.flatMap(({ send }) => [send('GET', 'a'), send('INCR', 'counter')])),
+      ).toEqual([]);
     });
 
     test('if the connection is lost during a write', async () => {
       const { send } = await connect();
-      const failed = expectUnavailable(send('BLPOP', 'list', '0'));
+      const errors = otherErrors(send('BLPOP', 'list', '0'));
       const id = await until(
-        async () => /^id=(\d+) .* cmd=blpop/m.exec(String(await master.command('CLIENT', 'LIST')))?.[1],
+        async () => /^id=(\d+) .* cmd=blpop/m.exec((await master.command('CLIENT', 'LIST')) as string)?.[1],
       );
       await master.command('CLIENT', 'KILL', 'ID', id);
-      await failed;
+      expect(await errors).toEqual([]);
     });
 
     test('if the client closes', async () => {
       const { send, close } = await connect();
       const pending = send('BLPOP', 'list', '0');
       close();
-      await expectUnavailable(pending);
-      await expectUnavailable(send('GET', 'a'));
+      expect(await otherErrors(pending)).toEqual([]);
+      expect(await otherErrors(send('GET', 'a'))).toEqual([]);
     });
 
     test('if no replica confirms a write', async () => {
       const { send, transaction } = await connect({ durable: { timeoutMs: 10 } });
-      await expectUnavailable(send('INCR', 'counter'), transaction());
+      expect(await otherErrors(send('INCR', 'counter'), transaction())).toEqual([]);
     });
 
     test('if the master refuses writes without a replica', async () => {
       const { send, transaction } = await connect();
       await configure('min-replicas-to-write', 1, 0);
       const script = "return redis.call('INCR', 'counter')";
-      await expectUnavailable(send('INCR', 'counter'), send('EVAL', script, '0'), transaction());
+      expect(await otherErrors(send('INCR', 'counter'), send('EVAL', script, '0'), transaction())).toEqual(
+        [],
+      );
     });
 
     test('if the master is busy with a script', async () => {
@@ -215,7 +216,7 @@ describe.each(Object.entries(libraries))('with %s', (library, create) => {
       const script = master.command('EVAL', 'while true do end', 0).catch(ignore);
       onTestFinished(async () => void (await Promise.all([master.command('SCRIPT', 'KILL'), script])));
       await eventually(() => expect(master.command('PING')).rejects.toThrow('BUSY'));
-      await expectUnavailable(send('GET', 'a'), transaction());
+      expect(await otherErrors(send('GET', 'a'), transaction())).toEqual([]);
     });
   });
 
@@ -224,30 +225,32 @@ describe.each(Object.entries(libraries))('with %s', (library, create) => {
       const { send } = await connect();
       await master.command('SET', 'text', 'tea');
       await send('XGROUP', 'CREATE', 'stream', 'group', '$', 'MKSTREAM').catch(ignore);
-      await expectOrdinary(send('LPUSH', 'text', 'a'), /WRONGTYPE/);
-      await expectOrdinary(send('INCR', 'text'), /not an integer/);
-      await expectOrdinary(send('GET'), /wrong number/);
-      await expectOrdinary(send('XGROUP', 'CREATE', 'stream', 'group', '$'), /BUSYGROUP/);
-      await expectOrdinary(send('EVALSHA', '0'.repeat(40), '0'), /No matching script/);
-      await expectOrdinary(send('EVAL', "return redis.error_reply('BUSY seat')", '0'), /seat/);
+      expect(await otherErrors(send('LPUSH', 'text', 'a'))).toEqual(one(/WRONGTYPE/));
+      expect(await otherErrors(send('INCR', 'text'))).toEqual(one(/not an integer/));
+      expect(await otherErrors(send('GET'))).toEqual(one(/wrong number/));
+      expect(await otherErrors(send('XGROUP', 'CREATE', 'stream', 'group', '$'))).toEqual(one(/BUSYGROUP/));
+      expect(await otherErrors(send('EVALSHA', '0'.repeat(40), '0'))).toEqual(one(/No matching script/));
+      expect(await otherErrors(send('EVAL', "return redis.error_reply('BUSY seat')", '0'))).toEqual(
+        one(/seat/),
+      );
     });
 
     test('if its memory is full', async () => {
       const { send, transaction } = await connect();
       await configure('maxmemory', 1, 0);
-      await expectOrdinary(send('INCR', 'counter'), /OOM/);
-      await expectOrdinary(transaction(), /OOM|EXECABORT|ExecAbort/);
+      expect(await otherErrors(send('INCR', 'counter'))).toEqual(one(/OOM/));
+      expect(await otherErrors(transaction())).toEqual(one(/OOM|EXECABORT|ExecAbort/));
     });
 
     test('if it rejects the password', async () => {
       await master.command('ACL', 'SETUSER', 'app', 'on', '>secret');
       const { send, nextError } = open({}, { username: 'app', password: 'wrong' });
-      await expectOrdinary(nextError?.() ?? send('GET', 'a'), /WRONGPASS/);
+      expect(await otherErrors(nextError?.() ?? send('GET', 'a'))).toEqual(one(/WRONGPASS/));
     });
 
     test('if `durable` refuses a command', async () => {
       const { send } = await connect({ durable: { timeoutMs: 10 } });
-      await expectOrdinary(send('CLIENT', 'REPLY', 'SKIP'), /not supported/);
+      expect(await otherErrors(send('CLIENT', 'REPLY', 'SKIP'))).toEqual(one(/not supported/));
     });
   });
 });

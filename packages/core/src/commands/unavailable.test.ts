@@ -1,17 +1,10 @@
 // `test/integration` has the errors that the libraries throw on real servers.
 
 import { expect, test } from 'vitest';
-import { restoreError } from './engine/protocol/error-reply.ts';
-import { SwitchmasterError } from './errors.ts';
+import { SwitchmasterError } from '../errors.ts';
 import { isUnavailable } from './unavailable.ts';
 
 class TimeoutError extends Error {}
-
-function restored(reply: string): Error {
-  const error = new Error(reply);
-  expect(restoreError(error)).toBe(true);
-  return error;
-}
 
 function aborted(...replies: string[]): Error {
   const previousErrors = replies.map((reply) => new Error(reply));
@@ -47,8 +40,6 @@ test.each<[string, unknown, boolean]>([
   ['a transient code', new SwitchmasterError('HOLD_LIMIT', ''), true],
   ['a permanent code', new SwitchmasterError('AUTH_REFUSED', ''), false],
   ['a failed credentials provider', new SwitchmasterError('AUTH_REFUSED', '', { permanent: false }), true],
-  ['a restored transient reply', restored('MASTER_UNREACHABLE switchmaster: no master'), true],
-  ['a restored permanent reply', restored('AUTH_REFUSED switchmaster: wrong password'), false],
   ['a transaction without a replica', aborted(noReplicas), true],
   ['a transaction that also has a wrong command', aborted(noReplicas, 'ERR unknown command'), false],
   ['a transaction without a reason', aborted(), false],

@@ -1,6 +1,6 @@
-import { classifyServerError, isDemotion } from './commands/server-errors.ts';
-import { isInDoubt } from './commands/retry-in-doubt.ts';
-import { isSwitchmasterError, SwitchmasterError, type SwitchmasterErrorCode } from './errors.ts';
+import { isSwitchmasterError, SwitchmasterError, type SwitchmasterErrorCode } from '../errors.ts';
+import { isInDoubt } from './retry-in-doubt.ts';
+import { classifyServerError, isDemotion } from './server-errors.ts';
 
 /** These errors have no code, and core cannot import their classes. */
 const libraryMessages = [
