@@ -140,7 +140,9 @@ async function requestDuring(
   const requests = [service.get('/')];
   const timer = setInterval(() => requests.push(service.get('/')), 50);
   await fault().finally(() => clearInterval(timer));
-  const counts = (await Promise.all([...requests, service.get('/')])).map(Number);
+  const counts = (await Promise.all([...requests, service.get('/')])).map((text) =>
+    Number.parseInt(text, 10),
+  );
   const served = counts.filter((count) => !Number.isNaN(count));
   // After a lost write, the counter returns a number for the second time.
   expectLossless({ lost: served.length - new Set(served).size, failed: counts.length - served.length });

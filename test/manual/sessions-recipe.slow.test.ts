@@ -125,6 +125,7 @@ test.each(clientsForLevel(libraries))(
     const { nodes, saveCode, useCode } = await startRecipe(library);
     const [master, ...replicas] = nodes as [Server, ...Server[]];
     await saveCode('ada', '123456');
+    await master.command('CONFIG', 'RESETSTAT');
     for (const replica of replicas) replica.process.kill('SIGSTOP');
     const claim = useCode('ada', '123456');
     await eventually(async () => expect(await master.command('GET', 'code:ada:123456')).not.toBe('unused'));
