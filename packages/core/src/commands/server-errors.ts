@@ -22,7 +22,7 @@ const noReplicas = new RegExp(`${wrapped}NOREPLICAS Not enough good`);
 
 /** Classifies the text of an error reply. Returns `undefined` if the error is unrelated to a failover. */
 export function classifyServerError(text: string): Refusal | undefined {
-  if (isDemotion(text) || isUnavailable(text)) return 'not-master';
+  if (isDemotion(text) || lacksCurrentData(text)) return 'not-master';
   return noReplicas.test(text) ? 'no-replicas' : undefined;
 }
 
@@ -32,6 +32,6 @@ export function isDemotion(text: string): boolean {
 }
 
 /** Whether the server refuses reads too, because it has no current data. */
-export function isUnavailable(text: string): boolean {
+export function lacksCurrentData(text: string): boolean {
   return unavailable.test(text);
 }

@@ -1,4 +1,4 @@
-import { classifyServerError, isUnavailable } from '../../commands/server-errors.ts';
+import { classifyServerError, lacksCurrentData } from '../../commands/server-errors.ts';
 import type { Connection } from '../connection.ts';
 import { errorOf, type Exchange } from '../exchange.ts';
 import type { Retry } from '../protocol/request.ts';
@@ -34,10 +34,10 @@ export function willResend(engine: Engine, connection: Connection, exchange: Exc
   const error = exchange.localReply ? undefined : errorOf(exchange);
   const refusal = error === undefined ? undefined : classifyServerError(error);
   if (error === undefined || refusal === undefined) return false;
-  if (connection === replicaConnection(engine)) return isUnavailable(error);
+  if (connection === replicaConnection(engine)) return lacksCurrentData(error);
   if (!canMove(engine.session) || connection.reader.predict().mode === 'passthrough') return false;
   const mayRetry = (refusalsOf(exchange)?.count ?? 0) < maxRefusals;
-  if (connection.dial.role === 'replica') return mayRetry && isUnavailable(error);
+  if (connection.dial.role === 'replica') return mayRetry && lacksCurrentData(error);
   if (refusal === 'not-master') return mayRetry;
   // Resend after NOREPLICAS only if the master is about to get a replica.
   return engine.facts.topology().lacksReplicas === true || connection.hasLackedReplicas;
@@ -47,13 +47,13 @@ export function willResend(engine: Engine, connection: Connection, exchange: Exc
 export function refusalsOf(exchange: Exchange): Retry['refusals'] {
   const error = errorOf(exchange);
   if (error === undefined) return undefined;
-  const by = `${exchange.batch.server} ${isUnavailable(error) ? 'unavailable' : 'refusing'}`;
+  const by = `${exchange.batch.server} ${lacksCurrentData(error) ? 'unavailable' : 'refusing'}`;
   const earlier = exchange.request.retry?.refusals;
   return { by, count: earlier?.by === by ? earlier.count + 1 : 1 };
 }
 
 /** Whether the resolver should check the server after this error. */
 function isSuspicious({ dial }: Connection, error: string): boolean {
-  if (dial.role === 'replica') return isUnavailable(error);
+  if (dial.role === 'replica') return lacksCurrentData(error);
   return error.startsWith('READONLY') || classifyServerError(error) !== undefined;
 }
