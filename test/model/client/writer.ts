@@ -30,7 +30,7 @@ export interface Write {
 
 export interface Read extends Pick<Write, 'tag' | 'writer' | 'calledAt' | 'reply' | 'repliedAt'> {
   /** A writer gets a second client if a stall makes the application start twice. */
-  readonly client: object | undefined;
+  readonly client?: object | undefined;
 }
 
 const sparseEveryMs = 400;
