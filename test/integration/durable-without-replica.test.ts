@@ -100,6 +100,13 @@ test.each<[string, (redis: Redis) => Promise<unknown>]>([
   ['command', (redis) => redis.incr('a')],
   ['transaction', (redis) => redis.multi().incr('a').exec()],
   ['script', (redis) => redis.eval("return redis.call('INCR', 'a')", 0)],
+  [
+    'script in a transaction',
+    async (redis) => {
+      const results = await redis.multi().eval("return redis.call('INCR', 'a')", 0).exec();
+      throw results?.[0]?.[0] ?? new Error('The script has run.');
+    },
+  ],
 ])('a client without timeouts keeps reading after a refused %s', async (_, write) => {
   await master.command('CONFIG', 'SET', 'min-replicas-to-write', 1);
   onTestFinished(async () => void (await master.command('CONFIG', 'SET', 'min-replicas-to-write', 0)));

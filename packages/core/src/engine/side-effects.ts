@@ -1,5 +1,6 @@
 import { isServerControl } from '../commands/server-controls.ts';
 import { errorOf, type Exchange } from './exchange.ts';
+import { elementErrors } from './protocol/elements.ts';
 import { subcommandOf, type Request } from './protocol/request.ts';
 
 export function controlsServer(request: Request): boolean {
@@ -54,5 +55,13 @@ function isQueued({ sent, session }: Exchange): boolean {
 
 /** Whether the reply tells the client that a write has succeeded. */
 export function acknowledgesWrite(exchange: Exchange): boolean {
-  return exchange.reply !== undefined && errorOf(exchange) === undefined && mayHaveWritten(exchange);
+  const isReply = exchange.reply !== undefined && errorOf(exchange) === undefined;
+  return isReply && mayHaveWritten(exchange) && !hasOnlyErrors(exchange);
+}
+
+/** A transaction succeeds even if the server refuses each of its scripts. */
+function hasOnlyErrors({ sent, reply }: Exchange): boolean {
+  if (sent.command.kind !== 'exec' || !reply?.isComplete || reply.isStreaming) return false;
+  const errors = elementErrors(reply.toBuffer());
+  return errors.length > 0 && errors.every(Boolean);
 }

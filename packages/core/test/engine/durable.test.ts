@@ -35,6 +35,8 @@ test.each<[commands: string, received: string, passed: RegExp]>([
   ['SET a 1', '+OK|:0|-NOPERM no', /^-IN_DOUBT .* WAIT failed: NOPERM/],
   ['INCR a', '-ERR not an integer|:0|:0', /^-ERR not an integer\r\n$/],
   ['BLPOP a 1', '*2|$1|a|$1|x|:0|:1', /^-IN_DOUBT .* 1 of 2 replicas/],
+  ['MULTI, EVAL s 0, EXEC', '+OK|+QUEUED|*1|-ERR refused|:0|:0', /\*1\r\n-ERR refused\r\n$/],
+  ['MULTI, EVAL s 0, INCR a, EXEC', '+OK|+QUEUED|+QUEUED|*2|-ERR refused|:1|:0|:0', /QUEUED\r\n-IN_DOUBT /],
   ['BLPOP a 1', '*-1|:0|:0', /^\*-1\r\n$/],
   [
     'BLPOP a 1',

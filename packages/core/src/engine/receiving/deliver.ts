@@ -130,12 +130,13 @@ function copy({ output }: Engine, { earlier, chunk, from, to }: Reply): void {
 }
 
 function durabilityFailure(exchange: Exchange): string | undefined {
-  if (!acknowledgesWrite(exchange)) return undefined;
   const confirmation = exchange.durable?.confirmation;
+  if (confirmation?.status === 'confirmed' || !acknowledgesWrite(exchange)) return undefined;
   if (!confirmation)
     return 'the preceding MULTI failed, so the write ran outside the transaction and without WAIT';
-  if (confirmation.status === 'failed') return confirmation.reason;
-  return confirmation.status === 'pending' ? 'the connection ended before replicas confirmed it' : undefined;
+  return confirmation.status === 'failed'
+    ? confirmation.reason
+    : 'the connection ended before replicas confirmed it';
 }
 
 function updateSession(engine: Engine, exchange: Exchange, reply: Reply | Buffer): void {
