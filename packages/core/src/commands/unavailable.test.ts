@@ -42,6 +42,11 @@ test.each<[string, unknown, boolean]>([
   ['a failed credentials provider', new SwitchmasterError('AUTH_REFUSED', '', { permanent: false }), true],
   ['a transaction without a replica', aborted(noReplicas), true],
   ['a transaction that also has a wrong command', aborted(noReplicas, 'ERR unknown command'), false],
+  [
+    'refused scripts of node-redis',
+    Object.assign(new Error('1 commands failed'), { replies: [1, new Error(noReplicas)] }),
+    true,
+  ],
   ['a transaction without a reason', aborted(), false],
   ["another library's timeout", new TimeoutError('Timeout has occurred'), false],
   ["a signal's timeout", new DOMException('', 'TimeoutError'), false],

@@ -24,7 +24,7 @@ const glideClasses = new Set(['TimeoutError', 'ConnectionError', 'ClosingError',
  * Whether a command has failed because Redis is unavailable, so that the same call may succeed later. Use it to choose
  * between the HTTP statuses 503 and 500. **A write that has failed in this way may have run.**
  *
- * It recognizes the errors of ioredis, iovalkey, node-redis and GLIDE:
+ * It recognizes the errors of the adapters' clients, which are ioredis, iovalkey, node-redis and GLIDE:
  *
  * - a timeout, a lost connection, or a client that is offline or closed;
  * - Redis' replies `NOREPLICAS`, `BUSY`, `LOADING` and `MASTERDOWN`;
@@ -43,7 +43,10 @@ export function isUnavailable(error: unknown): boolean {
   if (!Error.isError(error)) return false;
   if (isSwitchmasterError(error)) return isTransient(error);
   return (
-    isInDoubt(error) || isUnavailableReply(error.message) || isLibraryError(error) || wasAbortedBy(error)
+    isInDoubt(error) ||
+    isUnavailableReply(error.message) ||
+    isLibraryError(error) ||
+    hasOnlyUnavailableParts(error)
   );
 }
 
@@ -70,10 +73,11 @@ function isLibraryError(error: Error): boolean {
   return libraryMessages.some((pattern) => pattern.test(error.message));
 }
 
-/** ioredis rejects a transaction with `EXECABORT`, and attaches the errors of its commands. */
-function wasAbortedBy(error: Error & { previousErrors?: unknown }): boolean {
-  const { previousErrors } = error;
-  return Array.isArray(previousErrors) && previousErrors.length > 0 && previousErrors.every(isUnavailable);
+/** The error of a transaction has those of its commands: ioredis in `previousErrors`, and node-redis in `replies`. */
+function hasOnlyUnavailableParts(error: Error & { previousErrors?: unknown; replies?: unknown }): boolean {
+  const parts = error.previousErrors ?? error.replies;
+  const errors = Array.isArray(parts) ? parts.filter((part) => Error.isError(part)) : [];
+  return errors.length > 0 && errors.every(isUnavailable);
 }
 
 function classNamesOf(value: object): string[] {
