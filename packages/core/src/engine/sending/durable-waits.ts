@@ -87,13 +87,11 @@ function nextWait(draft: Draft, group: Group, maxMs: number): [Request, (text: s
     connection.hasWaitTimedOut = count < replicas;
     group.waitedMs += waitMs;
     if (group.result.confirmation.status !== 'pending') return;
-    if (text.startsWith('-')) fail(`WAIT failed: ${text.slice(1).trim()}`);
-    else if (count >= replicas) group.result.confirmation = { status: 'confirmed' };
-    else if (keepsWaiting(draft, group)) repeatWait(beginBatch(engine, connection), group);
-    else
-      fail(
-        `${count} of ${replicas} replicas confirmed it within ${group.waitedMs} ms. Check the replicas and the \`durable\` option`,
-      );
+    if (text.startsWith('-')) return fail(`WAIT failed: ${text.slice(1).trim()}`);
+    if (count >= replicas) return void (group.result.confirmation = { status: 'confirmed' });
+    const reason = `${count} of ${replicas} replicas confirmed it within ${group.waitedMs} ms. Check the replicas and the \`durable\` option`;
+    if (keepsWaiting(draft, group)) repeatWait(beginBatch(engine, connection), group, reason);
+    else fail(reason);
   };
   return [createRequest(['WAIT', `${replicas}`, `${waitMs}`]), onReply];
 }
@@ -108,7 +106,10 @@ function keepsWaiting({ engine, connection }: Draft, { writes, options, waitedMs
   );
 }
 
-function repeatWait(draft: Draft, group: Group): void {
+function repeatWait(draft: Draft, group: Group, reason: string): void {
+  // No error will tell the application why its client has stopped.
+  if (group.options.timeoutMs === Infinity && group.waitedMs === repeatedWaitMs.first + repeatedWaitMs.later)
+    draft.engine.effects.push({ type: 'long-wait', reason });
   addInternal(draft, ...nextWait(draft, group, repeatedWaitMs.later));
   writeBatch(draft, 0);
 }

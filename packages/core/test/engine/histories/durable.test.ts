@@ -21,7 +21,11 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: SET a 1, PUBLISH, WAIT 1 100
     A: +OK|:0
     client: GET a
-    ${repetitions(8, 10_000)}
+    ${repetitions(1, 10_000)}
+    A: :0
+      warning
+      to A: WAIT 1 10000
+    ${repetitions(6, 10_000)}
     A: :1
       to A: GET a
       to client: +OK`,
@@ -94,7 +98,11 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: SET a 1, PUBLISH, WAIT 1 100
     end
     A: +OK|:0
-    ${repetitions(6, 10_000)}
+    ${repetitions(1, 10_000)}
+    A: :0
+      warning
+      to A: WAIT 1 10000
+    ${repetitions(4, 10_000)}
     A: :0
       to client: -IN_DOUBT
       closed`,
