@@ -100,6 +100,9 @@ const letters = ['a', 'b', 'c', 'd'];
 const lines = letters.map((letter) => `to ${letter}`);
 const wait = { timeoutMs: 40_000, intervalMs: 100 };
 
+const withIdleWorker = (code: string): string =>
+  `${code.replace('connection: resending', '$&, autorun: false')}\nexport { worker };`;
+
 /** Adds the letters, and starts the worker once no replica receives its writes. Each job passes its line to `run`. */
 async function workWithoutReplicas(
   library: Library,
@@ -108,9 +111,7 @@ async function workWithoutReplicas(
   const cluster = await startCluster({ replicas: 2, sentinels: 1, downAfterMs: 3000 });
   onTestFinished(() => cluster.stop());
   const master = await cluster.master();
-  const edit = (code: string): string =>
-    `${code.replace('connection: resending', '$&, autorun: false')}\nexport { worker };`;
-  const { sendLetter, worker } = (await loadRecipe(cluster, library, 'queue', edit)) as Recipe;
+  const { sendLetter, worker } = (await loadRecipe(cluster, library, 'queue', withIdleWorker)) as Recipe;
   vi.spyOn(console, 'log').mockImplementation(run);
   onTestFinished(() => worker.close(true));
   for (const letter of letters) await sendLetter(letter, letter);
@@ -144,6 +145,23 @@ describe.each(libraries)("with %s, the recipe's worker", { timeout: 120_000 }, (
     await reconnect();
     await untilCompleted(master);
     expect(started).toEqual(lines);
+  });
+
+  test('runs a job that the restarts of other workers have stalled', async () => {
+    await using cluster = await startCluster({ replicas: 1, sentinels: 1 });
+    const master = await cluster.master();
+    const { sendLetter, worker } = (await loadRecipe(cluster, library, 'queue', withIdleWorker)) as Recipe;
+    const log = vi.spyOn(console, 'log').mockReturnValue();
+    await sendLetter('a', 'a');
+    // Three workers have taken the job and stopped, and BullMQ has counted two of those stalls.
+    await master.command('RPOPLPUSH', 'bull:letters:wait', 'bull:letters:active');
+    await master.command('SADD', 'bull:letters:stalled', 'id-a');
+    await master.command('HSET', 'bull:letters:id-a', 'stc', 2);
+    const outcome = new Promise((resolve) => worker.on('completed', resolve).on('failed', resolve));
+    void worker.run();
+    await outcome;
+    await worker.close();
+    expect(log).toHaveBeenCalledWith('to a');
   });
 
   test('runs each job once if a crash loses the start of the first', async () => {
