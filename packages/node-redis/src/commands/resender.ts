@@ -80,16 +80,27 @@ export class Resender {
     return this.#wasOpen && !this.#client.isOpen;
   }
 
-  run(call: Call): Promise<unknown> {
+  /** `onSettled` takes the place of `finally()`, which would delay the result past those of later calls. */
+  run(call: Call, onSettled?: () => void): Promise<unknown> {
     this.#wasOpen ||= this.#client.isOpen;
     const order = this.#calls++;
     const timer = this.#options.repeat && call.isBlocking ? this.#blocking.add() : undefined;
     const sentAt = timer ? performance.now() : 0;
     const reply = this.#collecting ? this.#backlog.add(() => call.send(), order, call.signal) : call.send();
-    const result = reply.catch((error: unknown) =>
-      this.#recover(call, error, { order, timer, sentAt }).catch(this.#reject),
+    const recover = (cause: unknown): Promise<unknown> =>
+      this.#recover(call, cause, { order, timer, sentAt }).catch(this.#reject);
+    if (!timer && !onSettled) return reply.catch(recover);
+    const end = (): void => {
+      timer?.end(performance.now());
+      onSettled?.();
+    };
+    return reply.then(
+      (value) => {
+        end();
+        return value;
+      },
+      (error: unknown) => recover(error).finally(end),
     );
-    return timer ? result.finally(() => timer.end(performance.now())) : result;
   }
 
   /** Call this before node-redis learns of the loss. The last `neverSent` commands that it wrote reached no server. */
