@@ -83,8 +83,6 @@ export interface Connection {
   readonly readCheck: ReplyCheck;
   /** When the last late batch with a read was sent. */
   lateReadAt: number;
-  /** Once the connection has ended: the commands up to this sequence number keep their replies without a further check. */
-  lastKept: number;
   lastReadAt: number;
   /** While the queue waits for a reply (`sending/silence.ts`): `lastReadAt` when that began. */
   silentSince: number | undefined;
@@ -132,7 +130,6 @@ export function createConnection(dial: Dial): Connection {
     replyCheck: new ReplyCheck(),
     readCheck: new ReplyCheck(),
     lateReadAt: -Infinity,
-    lastKept: -Infinity,
     lastReadAt: -Infinity,
     silentSince: undefined,
     closedAt: undefined,
@@ -177,8 +174,7 @@ export function isDrained(connection: Connection | undefined): boolean {
 
 /** The size of the messages that were read, but not passed on. */
 export function heldBackBytes(connection: Connection | undefined): number {
-  const messages = connection?.reader.messages;
-  return messages?.length ? messages.toArray().reduce((sum, { length }) => sum + length, 0) : 0;
+  return connection?.reader.messages.bytes ?? 0;
 }
 
 /** Whether the oldest command in flight is a blocking command of the client that has no reply yet. */

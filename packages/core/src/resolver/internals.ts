@@ -31,6 +31,8 @@ export interface ResolverInternals extends Versioned {
   roleCheckDueAt(): number;
   /** Emits `restricted` once for a command that a node has answered with `error`. Default: the master. */
   reportDenied(query: Query, error: string, node?: NodeAddress): void;
+  /** Only for tests: the size of the parts in which the streams of this resolver pass held replies on. */
+  readonly partBytes?: number | undefined;
 }
 
 /** For a fake or custom resolver, which predicts no failover. */

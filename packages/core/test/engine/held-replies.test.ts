@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { heldBackBytes } from '../../src/engine/connection.ts';
 import { Pipeline, resp, type TestOptions } from './support.ts';
 
 const size = 1024 * 1024;
@@ -76,4 +77,83 @@ test('a backlog behind a write in doubt is resent', () => {
   pipeline.pass(2000);
   expect(pipeline.receive('')).toMatch(/^-IN_DOUBT [^\n]*\n$/);
   expect([...pipeline.engine.requests]).toHaveLength(10);
+});
+
+test.each([
+  ['with the first part', 0],
+  ['while a part waits', 6],
+])('writes that were confirmed %s keep their replies in a later failover', (_, earlier) => {
+  const pipeline = new Pipeline({ durable: { replicas: 1, timeoutMs: 500 } });
+  const pops = reads.map(() => 'LPOP a');
+  if (earlier > 0) {
+    pipeline.send(pops.slice(0, earlier));
+    pipeline.stall(1);
+    pipeline.receive(value.repeat(earlier) + resp(':0|:1'));
+  }
+  pipeline.send([...pops.slice(0, 5), 'LPOP string', ...pops.slice(5)]);
+  let received = '';
+  // The check of one reply covers all that were read at the same time.
+  for (const replies of [value.repeat(5), resp('-WRONGTYPE'), value.repeat(5), resp(':0|:1')]) {
+    pipeline.stall(1);
+    received += pipeline.receive(replies);
+  }
+  move(pipeline);
+  pipeline.poll();
+  for (let poll = 0; poll < 5; poll++) {
+    pipeline.pass(1000);
+    received += pipeline.receive('');
+  }
+  expect(received.replaceAll(value, 'value ')).toMatch(/^(?:value ){5,7}-WRONGTYPE\r\n(?:value ){5}$/);
+});
+
+test.each<[string, (pipeline: Pipeline) => void]>([
+  ['the engine', move],
+  ['the old master', reset],
+])('a reply is resent if %s closes its connection in the middle, behind a backlog', (_, close) => {
+  const pipeline = new Pipeline({ inFlight: 'close', reconnect: true });
+  pipeline.send(['INCR b', ...reads]);
+  // A reset is followed by a wait for the promotion.
+  pipeline.safeUntil = pipeline.now + 100;
+  pipeline.dispatch({ type: 'hold', connection: pipeline.main });
+  pipeline.read(pipeline.main, resp(':1') + value.repeat(reads.length).slice(0, -10));
+  close(pipeline);
+  // The connection's time for its last replies ends within one iteration of the event loop.
+  pipeline.now += 1000;
+  if (close === move) pipeline.dispatch({ type: 'timer' });
+  for (let poll = 0; poll < 5; poll++) {
+    pipeline.pass(1);
+    pipeline.receive('');
+  }
+  if (close === reset) move(pipeline);
+  expect(pipeline.engine).toMatchObject({ state: { kind: 'connecting' }, isInsideMessage: false });
+  expect([...pipeline.engine.requests]).toHaveLength(1);
+});
+
+test('the timeout after end() does not run while a backlog is passed on', () => {
+  const pipeline = afterRelease({ partBytes: size });
+  move(pipeline);
+  pipeline.send(['INCR last']);
+  pipeline.dispatch({ type: 'end' });
+  while (pipeline.engine.state.kind === 'verifying') {
+    pipeline.now += 200;
+    pipeline.receive('');
+  }
+  pipeline.open('B');
+  expect(pipeline.engine.answered).toBe(10);
+  expect(pipeline.send([])).toEqual(['INCR last']);
+});
+
+test('the size of the held replies is known without reading each of them', () => {
+  const pipeline = new Pipeline({ durable: { replicas: 1, timeoutMs: 500 }, partBytes: 10 });
+  const { main } = pipeline;
+  pipeline.send(['INCR a', 'INCR a', 'INCR a', 'GET a']);
+  pipeline.receive(resp(':100|:101|:102|$5|ab').slice(0, -2));
+  const lengths = main.reader.messages.toArray().map((reply) => vi.spyOn(reply, 'length', 'get'));
+  expect(heldBackBytes(main)).toBe(24);
+  expect(lengths.filter(({ mock }) => mock.calls.length > 0).length).toBeLessThanOrEqual(1);
+  expect(pipeline.receive(resp('cde|:0|:1'))).toBe(resp(':100|:101'));
+  expect(heldBackBytes(main)).toBe(17);
+  pipeline.pass(1);
+  pipeline.receive('');
+  expect(heldBackBytes(main)).toBe(0);
 });

@@ -1,7 +1,7 @@
 import { startCutOffTimeout } from '../../connection/reply-check.ts';
 import { debug } from '../../debug.ts';
 import { isOnAllReplicas, isUnconfirmed, requestConfirmation } from '../confirming.ts';
-import type { Connection } from '../connection.ts';
+import { isClosed, type Connection } from '../connection.ts';
 import { appliedRequest, errorOf, type Exchange, type Reply } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import type { Request } from '../protocol/request.ts';
@@ -28,24 +28,42 @@ const maxBufferedMs = 25;
 
 /** Moves messages to the output in order, up to the first one that must be held back. */
 export function deliverReplies(engine: Engine): void {
-  if (awaitsNextPart(engine)) return;
+  if (!awaitsNextPart(engine)) deliverPart(engine);
+  if (engine.lastPartAt === undefined) return;
+  keepDeliverable(engine, mainConnection(engine));
+  keepDeliverable(engine, replicaConnection(engine));
+}
+
+function deliverPart(engine: Engine): void {
   let bytes = 0;
   for (let connection = nextSource(engine); connection; connection = nextSource(engine)) {
     const { messages } = connection.reader;
     const reply = messages.peek();
-    if (!reply) return;
-    const { exchange, header } = reply;
-    if (exchange && header.type === 'error' && handleRefusal(engine, connection, exchange, header.text))
-      return;
-    if (!mayDeliver(engine, connection, reply)) return;
-    if (!reply.isComplete) return forwardPartial(engine, reply);
-    if (bytes >= maxPartBytes) return endPart(engine);
+    if (!reply || !(reply.isKept || passesChecks(engine, connection, reply))) return;
+    if (!reply.isComplete) return forwardPartial(engine, connection, reply);
+    if (bytes >= maxPartBytes(engine)) return endPart(engine);
+    const { exchange } = reply;
     bytes += reply.length;
     messages.shift();
     deliver(engine, reply);
     if (exchange) engine.answered++;
     if (exchange && isOnAllReplicas(connection, exchange)) engine.unconfirmedWrites.replicated();
   }
+}
+
+/** Checks the replies that only wait for their part. A later check could fail because of a later failover. */
+function keepDeliverable(engine: Engine, connection: Connection | undefined): void {
+  if (!connection) return;
+  const { messages } = connection.reader;
+  while (messages.undecided?.isComplete && passesChecks(engine, connection, messages.undecided))
+    messages.keep();
+}
+
+function passesChecks(engine: Engine, connection: Connection, reply: Reply): boolean {
+  const { exchange, header } = reply;
+  if (exchange && header.type === 'error' && handleRefusal(engine, connection, exchange, header.text))
+    return false;
+  return mayDeliver(engine, connection, reply);
 }
 
 /** Moves a complete message to the output unconditionally. */
@@ -96,7 +114,6 @@ function mayDeliver(engine: Engine, connection: Connection, { exchange, readAt }
   // Any message in passthrough mode may be the acknowledgement of a write.
   if (!exchange)
     return connection.reader.confirmed.mode !== 'passthrough' || checkReply(engine, connection, readAt);
-  if (exchange.sequence <= connection.lastKept) return true;
   if (!mayHaveWritten(exchange) && !repeatsLateWrite(exchange))
     return !dependsOnData(exchange) || checkRead(engine, connection, exchange.batch);
   if (!checkReply(engine, connection, readAt) || exchange.durable?.confirmation.status === 'pending')
@@ -107,7 +124,9 @@ function mayDeliver(engine: Engine, connection: Connection, { exchange, readAt }
   return false;
 }
 
-function forwardPartial(engine: Engine, reply: Reply): void {
+function forwardPartial(engine: Engine, connection: Connection, reply: Reply): void {
+  // The rest cannot arrive on a connection that has closed, or that the engine is closing.
+  if (!reply.isStreaming && (isClosed(connection) || engine.state.kind === 'verifying')) return;
   const { exchange } = reply;
   const needsAll =
     exchange?.localReply ?? exchange?.rewriteReply ?? exchange?.session.transaction?.hasSettings;

@@ -31,10 +31,10 @@ export function hasUnknownOutcome(engine: Engine, main: Connection, findings: Fi
 
 /** Lets the first replies pass, up to the first command that has not provably run. {@link settle} would deliver them too. */
 export function releaseKeptReplies(engine: Engine, main: Connection, findings: Findings): void {
-  for (const { exchange, outcome } of outcomesOf(unsettled(main), evidenceOf(engine, main, findings))) {
-    if (outcome !== 'has-run') return;
-    main.lastKept = exchange.sequence;
-  }
+  const { messages } = main.reader;
+  const assessed = outcomesOf(unsettled(main), evidenceOf(engine, main, findings));
+  const firstOpen = assessed.find(({ outcome }) => outcome !== 'has-run')?.exchange;
+  while (messages.undecided?.isComplete && messages.undecided !== firstOpen?.reply) messages.keep();
 }
 
 /**
@@ -167,8 +167,8 @@ function evidenceOf(
     isSafe: (exchange) =>
       main !== undefined &&
       exchange.reply !== undefined &&
-      !isUnconfirmed(main, exchange) &&
-      checkReply(engine, main, exchange.reply.readAt),
+      (exchange.reply.isKept ||
+        (!isUnconfirmed(main, exchange) && checkReply(engine, main, exchange.reply.readAt))),
     wasSentInTime: (exchange) =>
       main !== undefined && !fromReplica.has(exchange) && checkRead(engine, main, exchange.batch),
     isRefused(exchange) {
