@@ -112,4 +112,16 @@ export const regressions: readonly Scenario[] = [
   scenario('stream', 'CLIENT SETNAME me', 'sudden busy'),
   // A command that lacks its key is resent unchanged.
   scenario('ioredis', 'GET,RPUSH log #', 'luckyCrash', { inFlight: 'harmless' }),
+  // A reply that was held back must not reach a destroyed client.
+  scenario('node-redis', 'RPUSH log #', 'stalledHello', {
+    split: 'merge',
+    hasStalled: true,
+    shutdown: { kind: 'destroy', phase: 2 },
+  }),
+  // A failover comes between the parts of a backlog.
+  scenario('stream', 'RPUSH log #,LSET none 0 x,RPUSH log #,RPUSH log #,RPUSH log #', 'stalledHello', {
+    durable: true,
+    partBytes: 1,
+  }),
+  scenario('stream', 'GET none,GET none,LRANGE log 0 -1', 'killed', { split: 'overlap', partBytes: 1 }),
 ];

@@ -4,7 +4,7 @@ import type { Call, Moment, Transcript } from '../transcript.ts';
 import { tagsIn, transientRefusal, type Attempt, type Facts } from '../world/facts.ts';
 import type { Interruption } from '../world/node.ts';
 import type { World } from '../world/world.ts';
-import { mustBeProven } from './proof.ts';
+import { mustBeProven, wasChecked } from './proof.ts';
 
 export interface Verdict {
   /** What is wrong, in words that are the same for all schedules with this kind of failure. */
@@ -89,11 +89,10 @@ export class Outcome {
   /** The attempts of `call` that were on a connection when a fault affected it, or on a replica when the master was lost. */
   interruptedAttempts(call: Call): Attempt[] {
     const settledAt = this.settledAt(call);
-    return this.attemptsOf(call).filter(
-      ({ link, step: sentAt }) =>
-        link.interruptions.some(({ step }) => step <= settledAt) ||
-        (link.node.isReplica && this.facts.losses.some((step) => sentAt <= step && step <= settledAt)),
-    );
+    const isInterrupted = ({ link, step: sentAt }: Attempt): boolean =>
+      link.interruptions.some(({ step }) => step <= settledAt) ||
+      (link.node.isReplica && this.facts.losses.some((step) => sentAt <= step && step <= settledAt));
+    return this.attemptsOf(call).filter((one) => isInterrupted(one) && !wasChecked(this.world, one));
   }
 
   /** Whether `call` was in flight at a fault. A command in a transaction also is while its `EXEC` is. */

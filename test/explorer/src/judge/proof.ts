@@ -1,7 +1,18 @@
-// When a write that was in flight in a planned failover must get its reply, and run once.
+// When a command that had no result at a fault must get its reply, and run once.
 
 import type { Attempt } from '../world/facts.ts';
 import type { World } from '../world/world.ts';
+
+/** The check of a reply needs up to two I/O polls, which precede all other steps. */
+const checkSteps = 2;
+
+/** Whether the client had read and checked every reply up to that of `attempt`, and of its `WAIT`, before anything failed. */
+export function wasChecked({ facts }: World, attempt: Attempt): boolean {
+  const failedAt = Math.min(facts.firstFaultAt, facts.disturbedAt);
+  const isChecked = ({ name, reply, readAt = Infinity }: Attempt): boolean =>
+    readAt + checkSteps < failedAt && (name !== 'WAIT' || reply?.text !== ':0\r\n');
+  return facts.attempts.every((one) => one.step > attempt.step || isChecked(one));
+}
 
 /**
  * A write that the old master ran before a lossless promotion must be proven by the offset that follows it. It may be in

@@ -26,6 +26,9 @@ const seedsPerProgram = 2;
 /** Some are shorter than the engine's pauses between attempts, which are 20 and 100 ms. */
 const timeoutsMs = [10, 80, 80, 200, 1000];
 
+/** A part ends after the reply that fills it, so these pass on one reply at a time, or a few. */
+const partSizes = [1, 1, 6, 20];
+
 const policies: Readonly<Record<ClientName, readonly Options['inFlight'][]>> = {
   stream: ['reject', 'reject', 'resend', 'close'],
   ioredis: ['harmless', 'harmless', 'reject', 'resend'],
@@ -51,6 +54,7 @@ export function generate(seed: number, selection: Selection): Scenario {
       ...options,
       ...(random.chance(program.includes('^') ? 0.8 : 0.25) && { timeoutMs: random.pick(timeoutsMs) }),
       ...(random.chance(0.15) && { shutdown: shutdownDuring(chosen, random) }),
+      ...(random.chance(0.4) && { partBytes: random.pick(partSizes) }),
       // The process remembers scripts from one schedule to the next, so each SCRIPT LOAD has to succeed.
       ...(options.cold && program.includes('@sha') && { cold: false }),
       // A pipeline of node-redis reports only its first error.

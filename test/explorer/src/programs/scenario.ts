@@ -44,6 +44,8 @@ export interface Options extends Flags {
   readonly split?: 'merge' | 'overlap' | 'first' | 'middle' | 'last' | undefined;
   /** The stream's `masterTimeoutMs`, ioredis' `commandTimeout` or node-redis' `commandOptions.timeout`. */
   readonly timeoutMs?: number | undefined;
+  /** The size of the parts in which the engine passes held replies on. Default: more than any program has. */
+  readonly partBytes?: number | undefined;
   /** What the application closes, and before which phase of the faults. The later faults do not happen. */
   readonly shutdown?: { readonly kind: Shutdown; readonly phase: number } | undefined;
 }

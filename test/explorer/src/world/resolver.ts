@@ -48,6 +48,7 @@ export class ScriptedResolver {
   confirmUntil: number = -Infinity;
   /** When the next check of the master's role is due. */
   roleCheckDueAt: number = Infinity;
+  partBytes: number | undefined;
   /** How many connection attempts a crashed master has refused. */
   refusedDials = 0;
   readonly #open: (role: ConnectOptions['role']) => SteppedConnection;
@@ -244,6 +245,7 @@ export class ScriptedResolver {
           confirmUntil: () => performance.timeOrigin + this.confirmUntil,
           roleCheckDueAt: () => performance.timeOrigin + this.roleCheckDueAt,
           allowsReads: () => this.#allowsReads,
+          partBytes: this.partBytes,
         };
       },
     });

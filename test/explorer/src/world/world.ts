@@ -55,6 +55,7 @@ export class World {
     this.resolver = new ScriptedResolver(this.master, (role) => this.open(role));
     expectPromotionUntil(options.warned ? Infinity : -Infinity);
     setLastStall(options.hasStalled ? Infinity : -Infinity);
+    this.resolver.partBytes = options.partBytes;
     if (options.lateRoleCheck) this.resolver.roleCheckDueAt = -Infinity;
   }
 
