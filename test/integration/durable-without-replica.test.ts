@@ -1,5 +1,5 @@
 import { createResolver, type DurableWriteOptions, type Resolver } from '@switchmaster/core';
-import { replicaWaitMs } from '@switchmaster/core/internal';
+import { describeReplicaShortage, replicaWaitMs } from '@switchmaster/core/internal';
 import { createRedis, sentinelConnection } from '@switchmaster/ioredis';
 import { createClient, createClientPool, createSentinel } from '@switchmaster/node-redis';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
@@ -72,16 +72,18 @@ describe.each<[string, (durable: Durable) => Client | Promise<Client>]>([
       ),
   ],
 ])('a client of %s without timeouts', (_, connect) => {
-  test('keeps waiting for a replica', async () => {
+  test('keeps waiting for a replica, and does not run its write', async () => {
     const client = await connect(true);
     const before = await waitCount();
     void client.incr('a').catch(() => {});
     await eventually(async () => expect(await waitCount()).toBeGreaterThan(before + 1));
+    expect(await master.command('GET', 'a')).toBeNull();
   });
 
   test('gives up after its own `timeoutMs`', async () => {
     const client = await connect({ timeoutMs: 10 });
-    await expect(client.incr('a')).rejects.toMatchObject({ code: 'IN_DOUBT' });
+    await expect(client.incr('a')).rejects.toThrow(/^NOREPLICAS /);
+    expect(await master.command('GET', 'a')).toBeNull();
   });
 });
 
@@ -96,17 +98,24 @@ test('a waiting write counts for its resolver until its stream closes', async ()
   expect(replicaWaitMs(resolver)).toBe(0);
 });
 
+test('the write of a client with a timeout does not count', async () => {
+  const redis = ioredis(createRedis(resolver, { durable: true }));
+  void redis.incr('a').catch(() => {});
+  await eventually(() => expect(describeReplicaShortage(resolver)).toMatch(/waiting: 0 of 1 replicas/));
+  expect(replicaWaitMs(resolver)).toBe(0);
+});
+
+test('a socket timeout that ends each connection during its check does not keep a write waiting', async () => {
+  const options = { durable: { timeoutMs: 1000 }, socketTimeout: 1200 };
+  const redis = ioredis(createRedis(resolver, options)).on('error', () => {});
+  await expect(redis.incr('a')).rejects.toThrow(/^NOREPLICAS /);
+});
+
 test.each<[string, (redis: Redis) => Promise<unknown>]>([
   ['command', (redis) => redis.incr('a')],
   ['transaction', (redis) => redis.multi().incr('a').exec()],
   ['script', (redis) => redis.eval("return redis.call('INCR', 'a')", 0)],
-  [
-    'script in a transaction',
-    async (redis) => {
-      const results = await redis.multi().eval("return redis.call('INCR', 'a')", 0).exec();
-      throw results?.[0]?.[0] ?? new Error('The script has run.');
-    },
-  ],
+  ['script in a transaction', (redis) => redis.multi().eval("return redis.call('INCR', 'a')", 0).exec()],
 ])('a client without timeouts keeps reading after a refused %s', async (_, write) => {
   await master.command('CONFIG', 'SET', 'min-replicas-to-write', 1);
   onTestFinished(async () => void (await master.command('CONFIG', 'SET', 'min-replicas-to-write', 0)));

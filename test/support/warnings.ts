@@ -1,7 +1,7 @@
 import { expect, onTestFinished, vi } from 'vitest';
 
 /** `SWITCHMASTER_WAITING` is printed after 3 s without a usable master. On a busy machine, any outage can last that long. */
-export const waitingWarning: RegExp = /^A failover stream is still waiting for /;
+export const waitingWarning: RegExp = /^A (?:client|durable write) is still waiting for /;
 
 /** Asserts that the current test emits exactly these process warnings, in this order, and does not print them. */
 export function expectWarnings(...patterns: RegExp[]): void {

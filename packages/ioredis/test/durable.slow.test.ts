@@ -19,10 +19,16 @@ async function waitCount(): Promise<number> {
   return Number(/cmdstat_wait:calls=(\d+)/.exec(stats)?.[1] ?? 0);
 }
 
+/** The first write of a connection has a `WAIT` more, and does not run without a replica. */
+async function checked(redis: Redis): Promise<Redis> {
+  await eventually(() => redis.set('first', 1));
+  return redis;
+}
+
 describe('with `durable`', () => {
   it('the writes of one event-loop iteration share a WAIT, and reads need none', async () => {
     const redis = track(createRedis(resolverOf(cluster), { durable: { timeoutMs: 10_000 } }));
-    await redis.ping();
+    await checked(redis);
     const before = await waitCount();
     expect(await Promise.all([redis.set('a', 1), redis.incr('b'), redis.get('a')])).toEqual(['OK', 1, '1']);
     expect(await waitCount()).toBe(before + 1);
@@ -32,7 +38,7 @@ describe('with `durable`', () => {
 
   it('writes sent while a WAIT is in flight share the next one', async () => {
     const redis = track(createRedis(resolverOf(cluster), { durable: { timeoutMs: 10_000 } }));
-    await redis.ping();
+    await checked(redis);
     const before = await waitCount();
     await cluster.freeze(replica);
     const writes = [redis.set('late', 0)];
@@ -64,8 +70,9 @@ describe('with `durable`', () => {
     expect(await redis.incr('e')).toBe('QUEUED');
     expect(await redis.exec()).toEqual([[null, 2]]);
     expect(await redis.eval("return redis.call('incr', KEYS[1])", 1, 'e')).toBe(3);
+    const duplicate = await checked(track(redis.duplicate()));
     const before = await waitCount();
-    await track(redis.duplicate()).set('f', 1);
+    await duplicate.set('f', 1);
     expect(await waitCount()).toBe(before + 1);
   });
 
@@ -81,6 +88,7 @@ describe('with `durable`', () => {
   it('a blocking write is confirmed only if a replica has it', async () => {
     const redis = track(createRedis(resolverOf(cluster), { durable: { timeoutMs: 200 } }));
     const master = await cluster.master();
+    await checked(redis);
     const moved = redis.blmove('jobs', 'taken', 'LEFT', 'RIGHT', 0).catch((error: unknown) => error);
     await eventually(async () =>
       expect(await master.command('INFO', 'clients')).toMatch(/blocked_clients:1/),
@@ -107,21 +115,22 @@ describe('with `durable`', () => {
     const durable = { timeoutMs: 10_000 };
     const redis = track(createRedis(resolverOf(cluster), { durable, enableAutoPipelining: true }));
     expect(await Promise.all([redis.set('j', 1), redis.incr('j')])).toEqual(['OK', 2]);
+    const duplicate = await checked(track(redis.duplicate()));
     const before = await waitCount();
-    expect(await track(redis.duplicate()).incr('j')).toBe(3);
+    expect(await duplicate.incr('j')).toBe(3);
     expect(await waitCount()).toBe(before + 1);
   });
 
-  it('a write that no replica confirms has run, but is rejected with IN_DOUBT', async () => {
+  it('a write that no replica confirms has run, but is rejected with IN_DOUBT, and the next does not run', async () => {
     const redis = track(createRedis(resolverOf(cluster), { durable: { timeoutMs: 50 } }));
-    await redis.ping();
+    await checked(redis);
     await cluster.freeze(replica);
     try {
       const message = 'SET ran on the master, but may be lost in a failover: 0 of 1 replicas confirmed it';
       const inDoubt = { code: 'IN_DOUBT', message: expect.stringContaining(message) as string };
       await expect(redis.set('g', 1)).rejects.toMatchObject(inDoubt);
-      await expect(redis.multi().set('h', 1).exec()).rejects.toMatchObject({ code: 'IN_DOUBT' });
-      expect(await redis.get('g')).toBe('1');
+      await expect(redis.multi().set('h', 1).exec()).rejects.toThrow(/^NOREPLICAS /);
+      expect(await redis.mget('g', 'h')).toEqual(['1', null]);
     } finally {
       await cluster.thaw(replica);
     }
@@ -130,6 +139,7 @@ describe('with `durable`', () => {
 
   it('a write whose connection is lost before the confirmation is rejected with IN_DOUBT', async () => {
     const redis = track(createRedis(resolverOf(cluster), { durable: { timeoutMs: 2000 } }));
+    await checked(redis);
     const id = await redis.client('ID');
     await cluster.freeze(replica);
     try {
@@ -162,5 +172,5 @@ it.each<[string, () => Redis]>([
   ],
   ['in duplicate()', () => track(createRedis(resolverOf(cluster), { durable: {} })).duplicate(tooMany)],
 ])('applies `durable` %s', async (_, create) => {
-  await expect(track(create()).set('key', 'value')).rejects.toMatchObject({ code: 'IN_DOUBT' });
+  await expect(track(create()).set('key', 'value')).rejects.toThrow(/^NOREPLICAS .* of 2 replicas/);
 });

@@ -15,8 +15,8 @@ test.each([
   const { name, sentinels } = cluster;
   await using started = await start([SwitchmasterModule.forRoot({ name, sentinels, client })]);
   const redis = started.app.get<{ incr(key: string): Promise<number> }>(getRedisToken());
-  for (let i = 0; i < 3; i++) await expect(redis.incr('key')).rejects.toMatchObject({ code: 'IN_DOUBT' });
+  for (let i = 0; i < 3; i++) await expect(redis.incr('key')).rejects.toThrow('NOREPLICAS');
   expect(started.lines.filter((line) => line.includes('rejected'))).toEqual([
-    expect.stringMatching(/^warn mymaster: a command was rejected with IN_DOUBT: INCR ran on .* replica/),
+    expect.stringMatching(/^warn mymaster: a command was rejected with NOREPLICAS.* 0 of 1 replicas/),
   ]);
 });

@@ -22,6 +22,12 @@ async function untilBlocked(node: ClusterNode): Promise<void> {
   await eventually(async () => expect(await node.command('INFO', 'clients')).toContain('blocked_clients:1'));
 }
 
+/** The first write of a connection has a `WAIT` more, and does not run without a replica. */
+async function checked<Own extends Pick<Client, 'set'>>(client: Own): Promise<Own> {
+  await eventually(() => client.set('first', 1));
+  return client;
+}
+
 describe.each(libraries)('%s with `durable`', (_, library) => {
   const source = (): { name: string; sentinels: Cluster['sentinels'] } => ({
     name: cluster.name,
@@ -36,7 +42,7 @@ describe.each(libraries)('%s with `durable`', (_, library) => {
     return client;
   };
   const connect = (timeoutMs = 10_000, options: object = {}): Promise<Client> =>
-    connected(createTestClient(library, source(), { durable: { timeoutMs }, ...options }));
+    connected(createTestClient(library, source(), { durable: { timeoutMs }, ...options })).then(checked);
 
   it('the writes of one tick share a WAIT, and reads need none', async () => {
     const client = await connect();
@@ -87,8 +93,9 @@ describe.each(libraries)('%s with `durable`', (_, library) => {
     expect(await Promise.all([client.set('e', 4), client.sendCommand(['MULTI'])])).toEqual(['OK', 'OK']);
     expect(await client.incr('e')).toBe('QUEUED');
     expect(await client.sendCommand(['EXEC'])).toEqual([5]);
+    const duplicate = await checked(await connected(client.duplicate()));
     const before = await countWaits();
-    await (await connected(client.duplicate())).set('f', 1);
+    await duplicate.set('f', 1);
     expect(await countWaits()).toBe(before + 1);
   });
 
@@ -96,6 +103,7 @@ describe.each(libraries)('%s with `durable`', (_, library) => {
     const durable = { timeoutMs: 10_000 };
     const pool = createTestPool(library, source(), { durable });
     await pool.connect();
+    await checked(pool);
     const before = await countWaits();
     expect(await pool.set('g', 1)).toBe('OK');
     expect(await countWaits()).toBe(before + 1);
@@ -103,8 +111,10 @@ describe.each(libraries)('%s with `durable`', (_, library) => {
     const { name, sentinels } = source();
     const options = { name, sentinelRootNodes: [...sentinels], durable };
     const client = await connected(createFailoverSentinel(library, options) as unknown as Client);
+    await checked(client);
+    const beforeSentinel = await countWaits();
     expect(await client.set('g', 2)).toBe('OK');
-    expect(await countWaits()).toBe(before + 2);
+    expect(await countWaits()).toBe(beforeSentinel + 1);
   });
 
   it('works when the command queue is full', async () => {
@@ -159,15 +169,15 @@ describe.each(libraries)('%s with `durable`', (_, library) => {
     }
   });
 
-  it('a write that no replica confirms is rejected with IN_DOUBT, although it ran', async () => {
+  it('a write that no replica confirms is rejected with IN_DOUBT, although it ran, and the next does not run', async () => {
     const client = await connect(50);
     await cluster.freeze(replica);
     try {
       const message = 'SET ran on the master, but may be lost in a failover: 0 of 1 replicas confirmed it';
       const inDoubt = { code: 'IN_DOUBT', message: expect.stringContaining(message) as string };
       await expect(client.set('i', 1)).rejects.toMatchObject(inDoubt);
-      await expect(client.multi().set('j', 1).exec()).rejects.toMatchObject({ code: 'IN_DOUBT' });
-      expect(await client.get('i')).toBe('1');
+      await expect(client.multi().set('j', 1).exec()).rejects.toThrow(/^NOREPLICAS /);
+      expect(await client.mGet(['i', 'j'])).toEqual(['1', null]);
     } finally {
       await cluster.thaw(replica);
     }

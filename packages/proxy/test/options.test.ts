@@ -59,9 +59,12 @@ describe('with `durable`', () => {
   it('a write that no replica confirms gets IN_DOUBT, and the connection stays usable', async () => {
     const proxy = await startTestProxy({ durable: { timeoutMs: 50 } });
     using client = await connectRedis(portOf(proxy.address));
+    await eventually(() => client.command('SET', 'unconfirmed', 0));
     await cluster.freeze(replica);
     onTestFinished(() => cluster.thaw(replica));
     await expect(client.command('SET', 'unconfirmed', 1)).rejects.toThrow(/^IN_DOUBT/);
+    // This one does not run, but the client may be resending a write that has.
+    await expect(client.command('SET', 'unconfirmed', 2)).rejects.toThrow(/^IN_DOUBT/);
     expect(await client.command('GET', 'unconfirmed')).toBe('1');
   });
 });

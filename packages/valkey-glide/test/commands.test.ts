@@ -235,9 +235,19 @@ describe('with `durable`', () => {
 
   test('a write that no replica confirms is rejected with IN_DOUBT', async () => {
     const client = connect(resolverOf(cluster), { durable: { timeoutMs: 50 } });
+    await eventually(() => client.set('unconfirmed', '0'));
     await cluster.freeze(replica);
     onTestFinished(() => cluster.thaw(replica));
     await expect(client.set('unconfirmed', '1')).rejects.toMatchObject({ code: 'IN_DOUBT' });
     expect(await client.get('unconfirmed')).toBe('1');
+  });
+
+  test('the request timeout outlasts the check that precedes a refusal', async () => {
+    const client = connect(resolverOf(cluster), {
+      durable: { replicas: 2, timeoutMs: 1500 },
+      requestTimeout: 1000,
+    });
+    await expect(client.set('refused', '1')).rejects.toThrow(/^NOREPLICAS/);
+    expect(await client.get('refused')).toBeNull();
   });
 });

@@ -2,6 +2,7 @@ import type { NodeAddress } from '../address.ts';
 import { ReplyCheck } from '../connection/reply-check.ts';
 import type { ScanCursors } from '../connection/scan-cursors.ts';
 import type { Credentials } from '../auth/credentials.ts';
+import type { Durability } from './durable/state.ts';
 import type { Exchange } from './exchange.ts';
 import { ReplyReader } from './receiving/reply-reader.ts';
 import { FlowControl } from './sending/flow-control.ts';
@@ -95,8 +96,7 @@ export interface Connection {
   readonly confirming: Confirming;
   /** The last durable write that was sent. */
   lastDurable: Exchange['durable'];
-  /** Whether too few replicas have confirmed the last `WAIT` behind durable writes. */
-  hasWaitTimedOut: boolean;
+  durability: Durability;
   /** The engine's own commands that the server has refused for good, and that are not sent again. */
   readonly denied: Set<'info' | 'publish' | 'role' | 'spublish' | 'wait' | 'xrevrange'>;
   /** The names for which `COMMAND INFO` was sent. */
@@ -138,7 +138,7 @@ export function createConnection(dial: Dial): Connection {
     lastSuspicion: undefined,
     confirming: { isActive: false, wait: 'none', sentAt: 0, isForAll: true, through: 0, until: Infinity },
     lastDurable: undefined,
-    hasWaitTimedOut: false,
+    durability: { kind: 'unknown' },
     denied: new Set(),
     lookedUpCommands: new Set(),
     loadedScripts: new Set(),

@@ -28,7 +28,7 @@ export interface DurableOptions {
   readonly replicas?: number | 'all' | undefined;
   /**
    * How long to wait for the acknowledgments, in milliseconds. Default: 10,000, which outlasts a failover. There is no
-   * limit by default for ioredis with `maxRetriesPerRequest: null` and no `commandTimeout`, and for node-redis with
+   * limit by default for ioredis with `maxRetriesPerRequest: null` and no `commandTimeout` or `socketTimeout`, and for node-redis with
    * `commandOptions.timeout: 0`.
    */
   readonly timeoutMs?: number | undefined;

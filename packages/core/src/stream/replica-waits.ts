@@ -3,20 +3,44 @@ import { shared } from '../cross-copy.ts';
 import { mainConnection, type Engine } from '../engine/state.ts';
 import type { Resolver } from '../resolver/types.ts';
 
-/** For each open durable stream of a resolver, a function that returns its {@link replicaWaitMs}. */
-const waits = shared('replica-waits', () => new WeakMap<Resolver, Set<() => number>>());
+/** A shorter wait is usual for a replica that is far away. */
+const noticeableWaitMs = 500;
 
-/** For how long the oldest write of the resolver's durable clients has run without a confirmation. 0 if there is none. */
-export function replicaWaitMs(resolver: Resolver): number {
-  return [...(waits.get(resolver) ?? [])].reduce((longest, waitMs) => Math.max(longest, waitMs()), 0);
+/** Only the next write shows that the replicas are back, and an instance that is reported as unready may get none. */
+const rejectionRememberedMs = 10_000;
+
+/** The engines of each resolver's open durable streams. */
+const durableEngines = shared('durable-engines', () => new WeakMap<Resolver, Set<Engine>>());
+
+/** Includes a durable stream in the functions below. Returns a function that ends this. */
+export function trackReplicaWaits(resolver: Resolver, engine: Engine): () => void {
+  const all = durableEngines.getOrInsert(resolver, new Set()).add(engine);
+  return () => void all.delete(engine);
 }
 
-/** Includes a durable stream in {@link replicaWaitMs}. Returns a function that ends this. */
-export function trackReplicaWaits(resolver: Resolver, engine: Engine): () => void {
-  const waitMs = (): number => {
-    const reply = mainConnection(engine)?.reader.messages.peek();
-    return reply?.exchange?.durable?.confirmation.status === 'pending' ? now() - reply.readAt : 0;
-  };
-  const all = waits.getOrInsert(resolver, new Set()).add(waitMs);
-  return () => void all.delete(waitMs);
+/** For how long the resolver's durable clients without a timeout have been waiting for replicas. 0 if none is. */
+export function replicaWaitMs(resolver: Resolver): number {
+  const unlimited = enginesOf(resolver).filter(({ options }) => options.durable?.timeoutMs === Infinity);
+  return unlimited.reduce((longest, engine) => Math.max(longest, waitMsOf(engine)), 0);
+}
+
+/** Says why the writes of one of the resolver's durable clients wait, or have just been rejected. */
+export function describeReplicaShortage(resolver: Resolver): string | undefined {
+  for (const engine of enginesOf(resolver)) {
+    const { reason = 'too few replicas confirm writes', rejectedAt = -Infinity } = engine.shortage ?? {};
+    if (now() - rejectedAt < rejectionRememberedMs) return `durable writes are rejected: ${reason}`;
+    if (waitMsOf(engine) >= noticeableWaitMs) return `durable writes are waiting: ${reason}`;
+  }
+  return undefined;
+}
+
+function enginesOf(resolver: Resolver): Engine[] {
+  return [...(durableEngines.get(resolver) ?? [])];
+}
+
+function waitMsOf(engine: Engine): number {
+  const main = mainConnection(engine);
+  if (main?.durability.kind === 'checking') return now() - main.durability.since;
+  const reply = main?.reader.messages.peek();
+  return reply?.exchange?.durable?.confirmation.status === 'pending' ? now() - reply.readAt : 0;
 }

@@ -9,7 +9,7 @@ import {
   startFakeSentinel,
   type Cluster,
 } from '@switchmaster/testing';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import {
   createFailoverStream,
   createResolver,
@@ -67,7 +67,20 @@ const causes: Causes = {
     await using sentinel = await startFakeSentinel({ master: node });
     await expectDiagnosis({ name, sentinels: [{ host: sentinel.host, port: sentinel.port }] }, pattern);
   },
-  'ran on the master, but may be lost in a failover': (pattern) =>
+  'ran on the master, but may be lost in a failover': async (pattern) => {
+    await using own = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 60_000 });
+    await using resolver = createResolver({ name, sentinels: own.sentinels });
+    const stream = createFailoverStream(resolver, { durable: { timeoutMs: 100 } });
+    onTestFinished(() => void stream.destroy());
+    const write = async (): Promise<string> => {
+      stream.write('SET key value\r\n');
+      return String(await once(stream, 'data'));
+    };
+    await eventually(async () => expect(await write()).toBe('+OK\r\n'));
+    for (const replica of await own.replicas()) await own.kill(replica);
+    expect(await write()).toMatch(pattern);
+  },
+  'The command has not run, because … replicas confirm writes': (pattern) =>
     expectReply(
       { durable: { timeoutMs: 10 } },
       pattern,

@@ -1,12 +1,14 @@
+import { classifyServerError } from '../../commands/server-errors.ts';
+
 const LF = 0x0a;
 const marker = { error: 0x2d, array: 0x2a, push: 0x3e, null: 0x5f, simple: 0x2b, bulk: 0x24 } as const;
 
 /**
  * The type of a server message, parsed from its first bytes. `text` is the error message, or the first element of an
- * array or push.
+ * array or push. `refusal` is the reply to a transaction whose scripts the server has refused.
  */
 export interface Header {
-  readonly type: 'error' | 'null' | 'array' | 'push' | 'monitor' | 'other';
+  readonly type: 'error' | 'refusal' | 'null' | 'array' | 'push' | 'monitor' | 'other';
   readonly text: string;
 }
 
@@ -34,6 +36,21 @@ export function parseHeader(bytes: Buffer, from: number, isSubscriber: boolean):
   if (type === marker.array && !isSubscriber) return array;
   const text = firstElement(bytes, from);
   return text === undefined ? undefined : { type: type === marker.push ? 'push' : 'array', text };
+}
+
+/**
+ * Like {@link parseHeader}, for the `EXEC` of a transaction that has only scripts. A server refuses a script only when it
+ * writes. If that is the first, none has written. A later element proves nothing, because a script can return any error.
+ */
+export function parseScriptsHeader(bytes: Buffer, from: number): Header | undefined {
+  const header = parseHeader(bytes, from, false);
+  if (header?.type !== 'array') return header;
+  const element = bytes.indexOf(LF, from) + 1;
+  if (element === 0 || element === bytes.length) return undefined;
+  if (bytes[element] !== marker.error) return header;
+  const text = errorAt(bytes, element)?.text;
+  if (text === undefined) return undefined;
+  return classifyServerError(text) ? { type: 'refusal', text } : header;
 }
 
 function errorAt(bytes: Buffer, from: number): Header | undefined {

@@ -8,7 +8,8 @@ export type Args = readonly string[];
 
 /** One command, as a range of the bytes that the client wrote. */
 export interface Request {
-  readonly command: CommandInfo;
+  /** A command that is not known may be replaced with its description while the request is queued. */
+  command: CommandInfo;
   readonly source: Buffer;
   readonly from: number;
   readonly to: number;

@@ -60,9 +60,9 @@ function keepDeliverable(engine: Engine, connection: Connection | undefined): vo
 }
 
 function passesChecks(engine: Engine, connection: Connection, reply: Reply): boolean {
-  const { exchange, header } = reply;
-  if (exchange && header.type === 'error' && handleRefusal(engine, connection, exchange, header.text))
-    return false;
+  const { exchange } = reply;
+  const error = exchange && errorOf(exchange);
+  if (exchange && error !== undefined && handleRefusal(engine, connection, exchange, error)) return false;
   return mayDeliver(engine, connection, reply);
 }
 
@@ -86,6 +86,9 @@ export function rejectRequest(engine: Engine, request: Request, reply: Buffer): 
 
 /** What the client receives, if that is not what the server has sent. */
 export function changedReply(engine: Engine, exchange: Exchange, reply: Reply): Buffer | undefined {
+  // Libraries such as BullMQ ignore the errors inside the reply to EXEC.
+  if (engine.options.durable && reply.header.type === 'refusal')
+    return Buffer.from(`-${reply.header.text}\r\n`, 'latin1');
   const failure = engine.options.durable && durabilityFailure(exchange);
   const inPlaceOfError = reply.header.type === 'error' ? exchange.request.retry?.replacesError : undefined;
   if (!failure)
@@ -132,6 +135,7 @@ function forwardPartial(engine: Engine, connection: Connection, reply: Reply): v
     exchange?.localReply ?? exchange?.rewriteReply ?? exchange?.session.transaction?.hasSettings;
   if (
     needsAll ||
+    reply.header.type === 'refusal' ||
     (engine.options.durable && exchange?.sent.command.effect === 'write' && durabilityFailure(exchange))
   )
     return;
@@ -163,7 +167,7 @@ function updateSession(engine: Engine, exchange: Exchange, reply: Reply | Buffer
   const { kind, effect, isBlocking } = request.command;
   if (isBlocking) engine.unblockedAt = engine.now;
   engine.session = nextSession(engine.session, appliedRequest(exchange), result);
-  if (effect === 'write' && (result !== 'failed' || request.retry?.reply))
+  if (effect === 'write' && (request.retry?.reply ?? (result !== 'failed' && !exchange.localReply)))
     engine.unconfirmedWrites.acknowledged(engine.now, exchange.offsets);
   if (kind === 'wait' && !session.transaction)
     engine.unconfirmedWrites.waited(request, Buffer.isBuffer(reply) ? reply : reply.toBuffer());

@@ -1,19 +1,17 @@
-import { learnCommand } from '../../commands/table.ts';
 import type { Connection } from '../connection.ts';
+import { addDurableWaits } from '../durable/confirm-writes.ts';
+import { refusalOf } from '../durable/refuse-writes.ts';
 import type { Exchange, Offsets } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import { argsOf, createRequest, type Request } from '../protocol/request.ts';
 import { startsPassthrough } from '../session/session.ts';
 import type { Engine } from '../state.ts';
 import { acceptsInternal, addInternal, beginBatch, isDenied, writeBatch, type Draft } from './batch.ts';
-import { addDurableWaits } from './durable-waits.ts';
+import { lookUp } from './look-up.ts';
 import { addOffsetQuery } from './offset-queries.ts';
 import { endsRange, planOffsets, recordLateRead } from './offset-ranges.ts';
 import { addRewritten, addSubstitute, loadScriptsOf, untilExec } from './rewrite.ts';
 import { addClientWait, canPrecedeWait } from './waits.ts';
-
-/** Bounds the memory for a client that sends ever new command names. */
-const maxLookups = 200;
 
 /** Sends the client's requests as one batch, with the engine's own commands between them. */
 export function sendCommands(engine: Engine, connection: Connection, requests: readonly Request[]): void {
@@ -64,27 +62,15 @@ function nextRange(draft: Draft, range: Offsets | undefined): Offsets {
 
 function addCommand(draft: Draft, request: Request): Exchange {
   const { engine, session } = draft;
-  const { kind, name, isKnown } = request.command;
+  const { kind, name } = request.command;
   engine.unconfirmedWrites.sent(request, session.transaction !== undefined);
-  const reply = request.retry?.reply ?? request.localReply;
+  const reply = request.retry?.reply ?? request.localReply ?? refusalOf(draft, request);
   if (reply) return addSubstitute(draft, request, reply);
   if (kind === 'wait' && !session.transaction) return addClientWait(draft, request);
   if (engine.options.durable && kind !== 'invalid' && startsPassthrough(session, request))
     return addSubstitute(draft, request, unsupported(name));
-  if (!isKnown) lookUp(draft, name);
+  lookUp(draft, request);
   return name === 'xread' ? addStreamRead(draft, request) : addRewritten(draft, request);
-}
-
-function lookUp(draft: Draft, name: string): void {
-  const { connection } = draft;
-  if (
-    !acceptsInternal(draft) ||
-    connection.lookedUpCommands.has(name) ||
-    connection.lookedUpCommands.size >= maxLookups
-  )
-    return;
-  connection.lookedUpCommands.add(name);
-  addInternal(draft, ['COMMAND', 'INFO', name], (text) => learnCommand(name, text));
 }
 
 /**

@@ -1,10 +1,11 @@
 import { confirmableCount, wantsConfirmation } from '../confirming.ts';
 import { isDrained, isIdle, type Connection } from '../connection.ts';
+import { beginCheck, countBeforeCheck } from '../durable/check-replicas.ts';
+import { repeatsWaits } from '../durable/confirm-writes.ts';
 import type { Request } from '../protocol/request.ts';
 import { isSentAlone } from '../recovery/resend-limits.ts';
 import { replicaConnection, type Engine, type Reads } from '../state.ts';
 import { sendCommands } from './commands.ts';
-import { repeatsWaits } from './durable-waits.ts';
 import { awaitsSubscribers } from './publish-delay.ts';
 import { goesToReplica, isIndependent, passesWriteHold } from './routing.ts';
 import { awaitsReply, needsReply, waitForReply } from './silence.ts';
@@ -36,17 +37,30 @@ function sendToMaster(engine: Engine): boolean {
   const { connection } = engine.state;
   // Later commands would block behind the WAIT anyway, so they stay queued and share the next one.
   if (connection.lastDurable?.confirmation.status === 'pending' && !isIdle(connection)) return false;
+  if (connection.durability.kind === 'checking') return false;
   if (connection.confirming.wait === 'pending' || awaitsReply(engine, connection)) return false;
   const replica = replicaConnection(engine);
   const hasReads = replica !== undefined && !isDrained(replica);
   if (hasReads && !acceptsCommands(engine, replica)) return false;
   const capacity = capacityOf(engine, connection);
   const requests = takeBatch(engine, connection, capacity, hasReads ? isIndependent : undefined);
+  if (deferUnchecked(engine, connection, requests)) return false;
   const isStalled = awaitsEvents(engine, connection, requests);
   if (!isStalled && !needsReply(engine, connection, requests)) return sendBatch(engine, connection, requests);
   engine.requests.requeue(requests);
   if (!isStalled) waitForReply(engine, connection);
   return false;
+}
+
+/** Moves the requests that must wait for a check of the replicas back to the queue. Returns whether that check has begun. */
+function deferUnchecked(engine: Engine, connection: Connection, requests: Request[]): boolean {
+  const { durable } = engine.options;
+  const count = durable ? countBeforeCheck(connection, requests) : requests.length;
+  if (!durable || count === requests.length) return false;
+  const deferred = requests.splice(count);
+  engine.requests.requeue(deferred);
+  if (count === 0) beginCheck(engine, connection, durable, deferred);
+  return count === 0;
 }
 
 function sendToReplica(engine: Engine, { state, barrier }: Reads): boolean {

@@ -9,6 +9,7 @@ export interface Transaction {
   readonly hasSettings: boolean;
   readonly hasScans: boolean;
   readonly hasScripts: boolean;
+  readonly hasOnlyScripts: boolean;
 }
 
 interface Entry {
@@ -27,10 +28,11 @@ export const emptyTransaction: Transaction = {
   hasSettings: false,
   hasScans: false,
   hasScripts: false,
+  hasOnlyScripts: false,
 };
 
 export function withCommand(transaction: Transaction, request: Request, isQueued: boolean): Transaction {
-  const { last, bytes, hasSettings, hasScans, hasScripts } = transaction;
+  const { last, bytes, hasSettings, hasScans, hasScripts, hasOnlyScripts } = transaction;
   // The server keeps nothing of a refused command, so the same one again changes nothing.
   if (!isQueued && last?.isQueued === false && isDeepStrictEqual(argsOf(last.request), argsOf(request)))
     return transaction;
@@ -41,6 +43,7 @@ export function withCommand(transaction: Transaction, request: Request, isQueued
     hasSettings: hasSettings || kind === 'setting' || kind === 'client',
     hasScans: hasScans || kind === 'scan',
     hasScripts: hasScripts || kind === 'script',
+    hasOnlyScripts: kind === 'script' && (hasOnlyScripts || !last),
   };
 }
 

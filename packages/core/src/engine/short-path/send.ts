@@ -58,6 +58,8 @@ function parseIfSimple(engine: Engine, server: string, source: Buffer): Request[
     const request = parseRequest(source, at);
     if (!request || !('command' in request) || awaitsSubscribers(engine, request)) return undefined;
     const { kind, isKnown, isBlocking } = request.command;
+    // The short path would not see a refusal inside the reply to EXEC.
+    if (kind === 'script' && requests.at(-1)?.command.kind === 'multi') return undefined;
     if (kind === (isInTransaction ? 'exec' : 'multi') && engine.session.watch === 'none')
       isInTransaction = !isInTransaction;
     else if (

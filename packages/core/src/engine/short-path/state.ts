@@ -3,7 +3,7 @@ import type { Batch, Exchange, Offsets } from '../exchange.ts';
 
 /*
  * The short path of the state `ready`. Commands that leave the connection as it is are written as they are, and their
- * replies are only counted. That includes complete transactions, and scripts that the server has. As soon as anything
+ * replies are only counted. That includes scripts that the server has, and complete transactions that do not begin with one. As soon as anything
  * else happens, they become exchanges like all others.
  */
 

@@ -6,6 +6,14 @@ const limited = { durable: { replicas: 1, timeoutMs: 500 } };
 const unlimited = { durable: { replicas: 1, timeoutMs: Infinity } };
 const refusal = '-NOREPLICAS Not enough good replicas to write.';
 
+const message = '>3|$7|message|$1|c|$1|x';
+const subscribed = `open A
+      connected
+    client: HELLO 3, SUBSCRIBE c
+      to A: HELLO 3, SUBSCRIBE c
+    A: %0|>3|$9|subscribe|$1|c|:1
+      to client: %0|>3|$9|subscribe|$1|c|:1`;
+
 /** `WAIT` finds no replica, and is repeated. */
 const repetitions = (count: number, ms: number): string =>
   Array.from({ length: count }, () => `A: :0\n      to A: WAIT 1 ${ms}`).join('\n    ');
@@ -43,6 +51,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: WAIT 2 10000
     replicas 1
     A: :1
+      warning
       to A: WAIT 1 10000
     A: :1
       to client: +OK`,
@@ -102,7 +111,8 @@ test.each<[title: string, options: TestOptions, history: string]>([
     A: :0
       warning
       to A: WAIT 1 10000
-    ${repetitions(4, 10_000)}
+    ${repetitions(3, 10_000)}
+    ${repetitions(1, 9900)}
     A: :0
       to client: -IN_DOUBT
       closed`,
@@ -127,45 +137,44 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: -IN_DOUBT`,
   ],
   [
-    'after a timeout, refused writes, transactions and scripts block for 100 ms',
-    limited,
+    'without a limit, a write waits for 10 s if messages queue behind its reply',
+    unlimited,
     `
-    open A
-      connected
-    client: INCR a
-      to A: INCR a, PUBLISH, WAIT 1 500
-    A: ${refusal}|:0|:0
-      suspect A
-      to client: ${refusal}
-    client: MULTI, INCR a, EXEC, EVAL s 0
-      to A: MULTI, INCR a, EXEC, EVAL s 0, PUBLISH, WAIT 1 100
-    client: GET a
-    A: +OK|+QUEUED|-EXECABORT|-ERR refused|:0|:0
-      to A: GET a
-      to client: +OK|+QUEUED|-EXECABORT|-ERR refused`,
+    ${subscribed}
+    client: SET a 1
+      to A: SET a 1, PUBLISH, WAIT 1 100
+    A: +OK|:0|${message}
+    ${repetitions(1, 9900)}
+    A: :0
+      to client: -IN_DOUBT|${message}`,
   ],
   [
-    'a write that runs after a timeout gets the rest of the timeout in one WAIT',
+    'messages do not shorten a timeout that was set',
+    { durable: { replicas: 1, timeoutMs: 15_000 } },
+    `
+    ${subscribed}
+    client: SET a 1
+      to A: SET a 1, PUBLISH, WAIT 1 100
+    A: +OK|:0|${message}
+    ${repetitions(1, 10_000)}
+    A: :0
+      warning
+      to A: WAIT 1 4900
+    A: :1
+      to client: +OK|${message}`,
+  ],
+  [
+    'a transaction of scripts fails as a whole if the first is refused',
     limited,
     `
     open A
       connected
-    client: SET a 1
-      to A: SET a 1, PUBLISH, WAIT 1 500
-    A: +OK|:0|:0
-      to client: -IN_DOUBT
-    client: SET a 2
-      to A: SET a 2, PUBLISH, WAIT 1 100
-    A: +OK|:0
-    ${repetitions(1, 400)}
-    A: :0
-      to client: -IN_DOUBT
-    client: SET a 3
-      to A: SET a 3, PUBLISH, WAIT 1 100
-    A: +OK|:0|:1
-      to client: +OK
-    client: SET a 4
-      to A: SET a 4, PUBLISH, WAIT 1 500`,
+    client: MULTI, EVAL s 0, EVAL s 0, EXEC
+      to A: MULTI, EVAL s 0, EVAL s 0, EXEC, PUBLISH, WAIT 1 500
+    A: +OK|+QUEUED|+QUEUED|*2|${refusal}|:1|:0|:0
+      suspect A
+      to client: +OK|+QUEUED|+QUEUED
+      to client: ${refusal}`,
   ],
 ])('%s', (_, options, history) => {
   const { actual, expected } = runHistory(history, options);

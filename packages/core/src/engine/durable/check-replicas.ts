@@ -1,0 +1,115 @@
+import { commandInfo } from '../../commands/table.ts';
+import type { ParsedDurable } from '../../options/client.ts';
+import type { Connection } from '../connection.ts';
+import type { Request } from '../protocol/request.ts';
+import { acceptsInternal, addInternal, beginBatch, sendInternal, writeBatch } from '../sending/batch.ts';
+import { lookUp, needsLookup } from '../sending/look-up.ts';
+import { checkNoOpPermission, replicatedNoOp } from '../sending/waits.ts';
+import type { Engine } from '../state.ts';
+import { decideAfterTimeout } from './after-timeout.ts';
+import {
+  canRepeat,
+  nextWait,
+  repeat,
+  shortWaitMs,
+  type RepeatedWait,
+  type TimedOut,
+  type WaitOutcome,
+} from './repeated-wait.ts';
+import type { Durability } from './state.ts';
+
+/*
+ * A durable write that runs without a replica can only wait, or end in doubt. So on a new connection, and after a `WAIT` has
+ * timed out, writes stay queued until the replicas have confirmed a no-op.
+ */
+
+/** How many of the requests can be sent without a check. A pipeline waits as a whole if it can, so that a timeout withdraws it. */
+export function countBeforeCheck(connection: Connection, requests: readonly Request[]): number {
+  const { durability } = connection;
+  if (durability.kind === 'confirmed') return requests.length;
+  if (durability.kind === 'checking') return 0;
+  const isUnchecked = (request: Request): boolean =>
+    needsReplicas(request) && (!durability.checked?.has(request) || needsLookup(connection, request));
+  const first = requests.findIndex(isUnchecked);
+  if (first === -1) return requests.length;
+  if (!acceptsInternal({ session: connection.reader.predict() }))
+    return (
+      requests.findIndex(({ command: { kind } }) => kind === 'exec' || kind === 'discard') + 1 ||
+      requests.length
+    );
+  // The check must run as the same user as the write.
+  return (
+    requests
+      .slice(0, first)
+      .findLastIndex(({ command: { kind } }) => kind === 'setting' || kind === 'reset') + 1
+  );
+}
+
+/** `requests` are the first in the queue. */
+export function beginCheck(
+  engine: Engine,
+  connection: Connection,
+  options: ParsedDurable,
+  requests: readonly Request[],
+): void {
+  const wait: RepeatedWait = {
+    engine,
+    connection,
+    options,
+    waitedMs: 0,
+    onOutcome: (outcome) => onOutcome(wait, outcome),
+  };
+  const draft = beginBatch(engine, connection);
+  connection.durability = { kind: 'checking', since: engine.now };
+  for (const request of requests) lookUp(draft, request);
+  if (!connection.denied.has('publish'))
+    addInternal(draft, replicatedNoOp, (text) => checkNoOpPermission(draft, text));
+  addInternal(draft, ...nextWait(wait, shortWaitMs));
+  writeBatch(draft, 0);
+}
+
+/** No check can be sent once a transaction has begun. A module command may have been looked up since it was queued. */
+function needsReplicas(request: Request): boolean {
+  if (!request.command.isKnown) request.command = commandInfo(request.command.name);
+  const { kind, effect } = request.command;
+  return (effect === 'write' || kind === 'multi') && !request.retry?.reply;
+}
+
+function onOutcome(wait: RepeatedWait, outcome: WaitOutcome): void {
+  const { engine, connection } = wait;
+  if (outcome.kind === 'confirmed') return endCheck(wait, { kind: 'confirmed' });
+  // The writes get the same error, or their own `WAIT` reports it.
+  if (outcome.kind === 'failed') return endCheck(wait, { kind: 'unknown', checked: queuedRequests(engine) });
+  if (!isStillNeeded(wait)) return endCheck(wait, { kind: 'lacking' });
+  if (connection.denied.has('info')) return afterTimeout(wait, outcome, '');
+  sendInternal(engine, connection, ['INFO', 'replication'], (info) => afterTimeout(wait, outcome, info));
+}
+
+function afterTimeout(wait: RepeatedWait, { wanted, shortage }: TimedOut, info: string): void {
+  if (!isStillNeeded(wait)) return endCheck(wait, { kind: 'lacking' });
+  const { engine, options, waitedMs } = wait;
+  const shortageMs = engine.now - shortage.since;
+  const decision = decideAfterTimeout({ timeoutMs: options.timeoutMs, wanted, waitedMs, shortageMs, info });
+  if (decision.action === 'wait') return repeat(wait, shortage, decision.leftMs);
+  endCheck(wait, {
+    kind: decision.action === 'send' ? 'unknown' : 'lacking',
+    checked: queuedRequests(engine),
+  });
+}
+
+/** In a hold, the writes wait for its end. They may also have timed out. */
+function isStillNeeded(wait: RepeatedWait): boolean {
+  const { engine, connection } = wait;
+  return canRepeat(wait) && connection.traffic === 'flowing' && engine.requests.head.some(needsReplicas);
+}
+
+function endCheck({ engine, connection }: RepeatedWait, durability: Durability): void {
+  connection.durability = durability;
+  engine.requests.backdateBlocking();
+}
+
+function queuedRequests({ requests }: Engine): WeakSet<Request> {
+  const queued = new WeakSet<Request>();
+  requests.forEach((request) => void queued.add(request));
+  return queued;
+}
