@@ -99,7 +99,16 @@ describe.each<[string, Connect]>([
     expect(write).toHaveBeenCalledTimes(2);
   });
 
-  test('that no replica confirms is rejected after five attempts', async () => {
+  test('that is refused without a replica is rejected, and not repeated', async () => {
+    const write = vi.fn<Write>(await connect({ durable: { timeoutMs: 10 } }));
+    await expect(retryInDoubt(write)).rejects.toThrow(/^NOREPLICAS/);
+    expect(write).toHaveBeenCalledOnce();
+    expect(await master.command('SMEMBERS', 'set')).toEqual([]);
+  });
+
+  test('that stays in doubt is rejected after five attempts', async () => {
+    await master.command('ACL', 'SETUSER', 'default', '-wait');
+    onTestFinished(async () => void (await master.command('ACL', 'SETUSER', 'default', '+wait')));
     const write = vi.fn<Write>(await connect({ durable: { timeoutMs: 10 } }));
     await expect(retryInDoubt(write)).rejects.toMatchObject({ code: 'IN_DOUBT' });
     expect(write).toHaveBeenCalledTimes(5);
