@@ -1,5 +1,5 @@
 import type { Resolver } from '@switchmaster/core';
-import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
+import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { getRedisToken, getResolverToken, SwitchmasterModule } from '../src/index.ts';
@@ -11,8 +11,8 @@ const oneReplica = { replicas: 1, sentinels: 1, downAfterMs: 60_000 };
 const up = { status: 'up' };
 const degraded = { status: 'degraded', message: expect.stringContaining('NOREPLICAS') as string };
 
-function startOn({ name, sentinels }: Cluster): ReturnType<typeof start> {
-  const root = SwitchmasterModule.forRoot({ name, sentinels, client: ioredis(), roleIntervalMs: 100 });
+function startOn({ name, sentinels }: Cluster, client = ioredis()): ReturnType<typeof start> {
+  const root = SwitchmasterModule.forRoot({ name, sentinels, client, roleIntervalMs: 100 });
   return start([root, SwitchmasterHealthModule]);
 }
 
@@ -59,4 +59,23 @@ test('a check that has overlapped a failover is degraded, even if it times out a
   await eventually(async () => expect(await check(20)).toMatchObject({ redis: { status: 'down' } }));
   await (await cluster.master()).command('RPUSH', 'list', 'item');
   await blocked;
+});
+
+test('durable writes without a replica are degraded while they wait and are refused', async () => {
+  await using cluster = await startCluster(oneReplica);
+  await using started = await startOn(cluster, ioredis({ durable: { timeoutMs: 3000 } }));
+  const redis = started.app.get<Redis>(getRedisToken());
+  const [replica] = (await cluster.replicas()) as [ClusterNode];
+  const because = (reason: RegExp): object => ({
+    status: 'degraded',
+    message: expect.stringMatching(reason) as string,
+  });
+  await cluster.kill(replica);
+  const refused = redis.incr('key').catch(String);
+  expect(await healthOf(started)).toMatchObject(because(/^no reply to PING .*; durable writes are waiting/));
+  expect(await refused).toContain('NOREPLICAS');
+  expect(await healthOf(started)).toMatchObject(because(/^durable writes are rejected: 0 of 1 replicas/));
+  // An instance that is not ready gets no further writes.
+  await cluster.restart(replica);
+  await eventually(async () => expect(await healthOf(started)).toMatchObject(up));
 });

@@ -102,6 +102,15 @@ test('a master that rejects writes is degraded if it replies, and down otherwise
   expect(states).toEqual(['degraded', 'down']);
 });
 
+test('durable writes without a replica are degraded, even if PING waits behind them, unless the master is gone', () => {
+  const facts = { replicaShortage: 'durable writes are waiting' };
+  expect([pong, timeout].map((ping) => evaluateHealth(healthy, ping, facts))).toMatchObject([
+    { state: 'degraded', data: { message: 'durable writes are waiting' } },
+    { state: 'degraded', data: { message: 'timed out; durable writes are waiting' } },
+  ]);
+  expect(evaluateHealth({ ...healthy, verified: false }, timeout, facts).state).toBe('down');
+});
+
 test.each([pong, new Error('Closed.')])('puts no period before a semicolon (PING: %s)', (ping) => {
   const { data } = evaluateHealth({ ...healthy, phase: 'discovering', sentinels: [lost] }, ping, {
     noMasterReason: 'Refused.',

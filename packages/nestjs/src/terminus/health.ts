@@ -24,6 +24,8 @@ interface ResolverFacts {
   readonly hasOverlappedFailover?: boolean;
   /** Whether the master rejects writes with `NOREPLICAS`. It still replies to `PING` then. */
   readonly rejectsWrites?: boolean;
+  /** Why the writes of a durable client wait or are rejected. A `PING` queues behind those that wait. */
+  readonly replicaShortage?: string | undefined;
 }
 
 /** Derives the health of a connection from its topology and the error of a `PING`, if any. */
@@ -43,7 +45,9 @@ export function evaluateHealth(
   if (failure) {
     const hasEnded = facts.hasOverlappedFailover === true && !isFailover(topology);
     if (hasEnded) problems.push('a failover has just ended');
-    const state = phase !== 'closed' && (hasEnded || isFailover(topology)) ? 'degraded' : 'down';
+    const isDelayed =
+      hasEnded || isFailover(topology) || (topology.verified && facts.replicaShortage !== undefined);
+    const state = phase !== 'closed' && isDelayed ? 'degraded' : 'down';
     return { state, data: { ...data, message: join([failure.message, ...problems]) } };
   }
   if (problems.length === 0) return { state: 'up', data };
@@ -75,5 +79,6 @@ function problemsOf(topology: TopologySnapshot, connected: number, facts: Resolv
     problems.push(
       'the master rejects writes with NOREPLICAS: it has fewer replicas than min-replicas-to-write',
     );
+  if (facts.replicaShortage !== undefined) problems.push(facts.replicaShortage);
   return problems;
 }
