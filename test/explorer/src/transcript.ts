@@ -111,14 +111,14 @@ export class Transcript {
 /** The commands whose results are the elements of the reply to `exec`. */
 export function queuedBefore(calls: readonly Call[], exec: Call): Call[] {
   const earlier = calls.slice(0, calls.indexOf(exec));
-  const start = earlier.findLastIndex(
-    ({ command, answer }) => command.name === 'MULTI' && !errorOf(answer?.reply),
-  );
   // ioredis still sends a command that has timed out.
-  const isQueued = ({ answer }: Call): boolean =>
-    answer?.reply === 'QUEUED' ||
-    answer?.reply === hidden ||
+  const hasTimedOut = ({ answer }: Call): boolean =>
     errorOf(answer?.reply)?.endsWith('Error: Command timed out') === true;
+  const start = earlier.findLastIndex(
+    (call) => call.command.name === 'MULTI' && (!errorOf(call.answer?.reply) || hasTimedOut(call)),
+  );
+  const isQueued = (call: Call): boolean =>
+    call.answer?.reply === 'QUEUED' || call.answer?.reply === hidden || hasTimedOut(call);
   return earlier.slice(start + 1).filter(isQueued);
 }
 

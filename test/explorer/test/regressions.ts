@@ -118,6 +118,15 @@ export const regressions: readonly Scenario[] = [
     hasStalled: true,
     shutdown: { kind: 'destroy', phase: 2 },
   }),
+  // Durable writes wait for a check once a WAIT has timed out.
+  scenario('ioredis', 'RPUSH log #;MULTI;RPUSH log #;EXEC', 'lastingShortage drop', {
+    inFlight: 'resend',
+    durable: true,
+  }),
+  scenario('node-redis', 'RPUSH log #;RPUSH log #', 'shortage planned', { durable: true }),
+  // A former master refuses a script only when it writes.
+  scenario('stream', 'MULTI,EVALSHA @sha 1 log #,EXEC', 'demoted'),
+  scenario('ioredis', 'MULTI,EVALSHA @sha 1 log #,EXEC', 'fewReplicas', { durable: true }),
   // A failover comes between the parts of a backlog.
   scenario('stream', 'RPUSH log #,LSET none 0 x,RPUSH log #,RPUSH log #,RPUSH log #', 'stalledHello', {
     durable: true,

@@ -91,6 +91,8 @@ const failsForAReason: Rule = (outcome) => {
 
 const mayFailAnywhere = [
   exempt.unconfirmedWrite,
+  exempt.refusedWithoutReplica,
+  exempt.interruptedRefusal,
   exempt.uncoveredWait,
   exempt.refusedMulti,
   exempt.retryLimit,
@@ -157,6 +159,8 @@ const hidesRefusals: Rule = (outcome) => {
 };
 
 function refusalToHide(outcome: Outcome, call: Call, error: string): string | undefined {
+  if (/replicas confirm writes/.test(error))
+    return exempt.refusedWithoutReplica(outcome, call) ? undefined : 'NOREPLICAS in spite of a replica';
   const code = transientRefusal.exec(error)?.[1];
   if (code && !outcome.facts.refusals.has(code)) return `${code} from a replica`;
   const isFromHandshake = exempt.refusedReadyCheck(outcome, call) || exempt.refusedHandshake(outcome, call);

@@ -1,5 +1,6 @@
 // `durable` and WAIT confirm only what a replica has.
 
+import { errorOf } from '../resp.ts';
 import type { Call } from '../transcript.ts';
 import { tagsIn } from '../world/facts.ts';
 import { deniedConfirmation, waitAfterNewWrite } from './exemptions/results.ts';
@@ -19,6 +20,31 @@ const durableWritesAreReplicated: Rule = (outcome) => {
   return blame(
     outcome.calls.find((call) => isAcknowledged(call) && !isConfirmed(outcome, call, call.result?.step ?? 0)),
     (name) => `durable acknowledged ${name} that no replica has`,
+  );
+};
+
+const refusedWritesHaveNotRun: Rule = (outcome) => {
+  const isRefused = (call: Call): boolean =>
+    /^NOREPLICAS .* has not run/.test(errorOf((outcome.endOfTransaction(call) ?? call).answer?.reply) ?? '');
+  const ran = tagsIn(outcome.world.nodes.flatMap(({ log }) => log));
+  return blame(
+    outcome.calls.find((call) => isRefused(call) && ran.includes(call.command.tag ?? '')),
+    (name) => `${name} has run, but was refused for lack of replicas`,
+  );
+};
+
+/** No check precedes a write that follows a refused `MULTI`, or an error of `WAIT`. Nor can one precede a restored `EXEC`. */
+const writesNeedAReplica: Rule = (outcome) => {
+  const { scenario, facts } = outcome;
+  const isUndecided = facts.answered(/^(WAIT|MULTI)$/, /^-/).length > 0;
+  if (!scenario.options.durable || !scenario.options.noAcks || isUndecided) return undefined;
+  if (scenario.faults.includes('shortage')) return undefined;
+  const wasRestored = (call: Call): boolean => outcome.isInTransaction(call) && facts.disturbedAt < Infinity;
+  return blame(
+    outcome.calls.find(
+      (call) => call.command.name !== 'PUBLISH' && outcome.timesRun(call) > 0 && !wasRestored(call),
+    ),
+    (name) => `${name} ran without a replica`,
   );
 };
 
@@ -58,6 +84,8 @@ const waitCountsReplicas: Rule = (outcome) => {
 
 export const durabilityRules: readonly Rule[] = [
   durableWritesAreReplicated,
+  refusedWritesHaveNotRun,
+  writesNeedAReplica,
   announcedFailoversLoseNothing,
   waitCountsReplicas,
 ];

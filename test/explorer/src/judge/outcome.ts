@@ -128,6 +128,14 @@ export class Outcome {
     );
   }
 
+  /** Whether a `WAIT` of a durable client had timed out by `step`, because no replica acknowledged. */
+  hadShortage(step: number): boolean {
+    const { options, faults } = this.scenario;
+    const lacksAcks = options.noAcks === true || faults.some((fault) => /shortage/i.test(fault));
+    const timedOut = options.durable && lacksAcks ? this.facts.answered(/^WAIT$/, /^:0/) : [];
+    return timedOut.some(({ readAt = Infinity }) => readAt <= step);
+  }
+
   wasDestroyed(step: number): boolean {
     return this.scenario.options.shutdown?.kind === 'destroy' && this.facts.shutdownAt <= step;
   }

@@ -4,6 +4,7 @@ import { endsConnection } from '../programs/compile.ts';
 import { errorOf, isList } from '../resp.ts';
 import { members } from '../servers/fixtures.ts';
 import { hidden, pageOf, type Call } from '../transcript.ts';
+import { interruptedRefusal } from './exemptions/failures.ts';
 import { keptAfterTimeout } from './exemptions/results.ts';
 import { blame, dataOf, ownErrorOf, type Rule } from './outcome.ts';
 
@@ -40,7 +41,10 @@ const doubtsAreReal: Rule = (outcome) => {
     /^IN_DOUBT switchmaster: (?!The pipeline).* took effect is unknown/.test(
       errorOf(call.answer?.reply) ?? '',
     ) && [call, ...outcome.transactionOf(call)].every((one) => outcome.attemptsOf(one).length === 0);
-  return blame(outcome.calls.find(isNeedless), (name) => `${name} was never sent, but its error is IN_DOUBT`);
+  return blame(
+    outcome.calls.find((call) => isNeedless(call) && !interruptedRefusal(outcome, call)),
+    (name) => `${name} was never sent, but its error is IN_DOUBT`,
+  );
 };
 
 /** ioredis' own error for a timeout says that a write has not run, and `IN_DOUBT` that it can. */
@@ -52,7 +56,7 @@ const timeoutsAreHonest: Rule = (outcome) => {
     const error = errorOf(answer?.reply) ?? '';
     if (!answer || command.tag === undefined || !error.endsWith('Command timed out')) continue;
     const isPlain = error.includes('Error: ');
-    if (!isPlain && keptAfterTimeout(outcome, call)) continue;
+    if (!isPlain && (keptAfterTimeout(outcome, call) || interruptedRefusal(outcome, call))) continue;
     const [first] = outcome.attemptsOf(call);
     if (first && first.step > answer.step) return blame(call, (name) => `${name} was sent after its timeout`);
     if (

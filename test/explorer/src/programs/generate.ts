@@ -72,6 +72,7 @@ function shutdownDuring(names: readonly string[], random: Random): Options['shut
 
 function isRelevant(fault: string, program: string, options: Options): boolean {
   if (fault.endsWith('Replica')) return options.readReplicas === true;
+  if (/shortage/i.test(fault)) return options.durable === true;
   if (fault === 'message') return program.includes('SUBSCRIBE');
   return fault !== 'item' || program.includes('empty');
 }

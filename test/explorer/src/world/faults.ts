@@ -130,6 +130,10 @@ function lackReplicas(isLacking: boolean): Phase {
   );
 }
 
+function setAcks(hasAcks: boolean): Phase {
+  return (world) => void (world.hasAcks = hasAcks);
+}
+
 function loadReplica(refusal: Node['refusal']): Phase {
   return ({ replica }) => void (replica && (replica.refusal = refusal));
 }
@@ -172,6 +176,8 @@ export const faults: Readonly<Record<string, readonly Phase[]>> = {
   paused: [pause],
   oom: [configure('maxmemory 1'), configure('maxmemory 0')],
   noReplicas: [configure('min-replicas-to-write 2'), configure('min-replicas-to-write 0')],
+  shortage: [together(setAcks(false), allow(1200)), setAcks(true)],
+  lastingShortage: [setAcks(false)],
   busy: [refuse('BUSY'), refuse(undefined)],
   loading: [together(drop, refuse('LOADING')), refuse(undefined)],
   dropReplica: [({ replica }) => replica?.resetConnections()],

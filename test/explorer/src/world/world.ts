@@ -40,6 +40,8 @@ export class World {
   step = 0;
   /** While set, the event loop stays in its poll phase, which began at this time: no timer or immediate runs. */
   stalledAt: number | undefined;
+  /** Whether the replicas confirm writes. */
+  hasAcks: boolean;
   /** How many nodes have been the master. */
   masters = 0;
   /** The step of the leader's first event, if the promotion can still follow in time. */
@@ -49,6 +51,7 @@ export class World {
     clock.restart();
     this.servers = servers;
     this.options = options;
+    this.hasAcks = !options.noAcks;
     this.limitsReplies = use !== 'reference';
     this.trace = print && ((text) => print(`${`${this.step}`.padStart(3)} ${text}`));
     this.master = this.#addMaster(use);
@@ -170,7 +173,7 @@ export class World {
 
   get #canConfirm(): boolean {
     const { state, connections } = this.master;
-    return state === 'up' && !this.options.noAcks && connections.some((one) => one.isWaitingForReplicas);
+    return state === 'up' && this.hasAcks && connections.some((one) => one.isWaitingForReplicas);
   }
 
   #confirm(): Promise<void> | void {

@@ -21,6 +21,21 @@ export const unconfirmedWrite: Exemption = (outcome, call) => {
   return [...outcome.facts.answered(/^WAIT/, /^(-|:0)/), ...markers].some(hasFailed);
 };
 
+export const refusedWithoutReplica: Exemption = (outcome, { answer }) =>
+  /replicas confirm writes/.test(errorOf(answer?.reply) ?? '') && outcome.hadShortage(answer?.step ?? 0);
+
+export const interruptedRefusal: Exemption = (outcome, call) => {
+  const { sentAt, answer } = call;
+  // The engine sends PING in place of a refused write, and a GET without a key before a refused EXEC.
+  const isUnread = ({ args, step, readAt = Infinity, link }: Attempt): boolean =>
+    /^(PING|GET)$/.test(args.join()) &&
+    step >= (sentAt?.step ?? 0) &&
+    step <= (answer?.step ?? 0) &&
+    outcome.hadShortage(step) &&
+    readAt >= Math.min(answer?.step ?? 0, link.interruptions[0]?.step ?? Infinity);
+  return hasSideEffect(call) && outcome.facts.attempts.some(isUnread);
+};
+
 export const uncoveredWait: Exemption = (outcome, call) =>
   call.command.name === 'WAIT' &&
   outcome.facts
@@ -46,7 +61,8 @@ export const closingClient: Exemption = (outcome, call) => {
   if (!end || !closingSince || end.step < closingSince.step) return false;
   const isLongHold = scenario.faults.join() === 'longHold' && scenario.options.timeoutMs === undefined;
   const timeoutMs = closeTimeoutMs[isLongHold ? 'inLongHold' : 'usual'];
-  const hasWaited = facts.firstFaultAt <= end.step && end.now - closingSince.now >= timeoutMs - 1;
+  const isDelayed = facts.firstFaultAt <= end.step || outcome.hadShortage(end.step);
+  const hasWaited = isDelayed && end.now - closingSince.now >= timeoutMs - 1;
   return hasWaited || outcome.hasReconnected(call, end.step) || outcome.mayBeInDoubt(call);
 };
 
@@ -128,7 +144,12 @@ export const immovableStream: Exemption = (outcome, call) =>
   outcome.scenario.options.inFlight === 'close' &&
   [...outcome.before(call), call].some(({ command }) => command.line === 'CLIENT TRACKING on');
 
-export const refusalInsideExec: Exemption = (_, { answer }) => isList(answer?.reply);
+export const refusalInsideExec: Exemption = (outcome, call) => {
+  const reply = call.answer?.reply;
+  const queued = outcome.transactionOf(call).slice(1, -1);
+  const hasOnlyScripts = queued.every(({ command }) => command.name.startsWith('EVAL'));
+  return isList(reply) && !(hasOnlyScripts && /READONLY|NOREPLICAS/.test(errorOf(reply[0]) ?? ''));
+};
 
 export const refusalBeforeWrite: Exemption = (outcome, call) =>
   outcome
