@@ -14,6 +14,7 @@ import {
 import type { Invariant } from './checkers/invariants.ts';
 import { latePromotionHistories, latePromotionScript } from './scenarios/late-promotion.ts';
 import { plannedHistories, plannedScript } from './scenarios/planned.ts';
+import { shortageHistories, shortageScript } from './scenarios/shortage.ts';
 import { silentHostHistories, silentHostScript } from './scenarios/silent-host.ts';
 import { Simulation, type BaseHistory, type Outcome, type RunOptions, type Script } from './simulation.ts';
 import { outageTimings, realTimings, shortTimings, type Timings } from './servers/timings.ts';
@@ -66,6 +67,7 @@ export type Kind =
   | 'late'
   | 'partition'
   | 'handover'
+  | 'shortage'
   | 'fuzz'
   | 'guard';
 
@@ -100,7 +102,8 @@ export const kinds: Readonly<Record<Kind, Definition>> = {
   late: simulate(3, latePromotionHistories, realTimings, latePromotionScript),
   partition: simulate(3, partitionHistories, outageTimings, interruptedScript),
   handover: simulate(2, handoverHistories, outageTimings, interruptedScript),
-  fuzz: define(20, fuzzHistories, runFuzzHistory),
+  shortage: simulate(2, shortageHistories, realTimings, shortageScript),
+  fuzz: define(18, fuzzHistories, runFuzzHistory),
   guard: define(0, guardHistories, (history, { withTrace }) =>
     runGuardHistory(history, undefined, withTrace),
   ),

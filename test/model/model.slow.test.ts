@@ -23,6 +23,7 @@ describe('the model', { timeout: 240_000 }, () => {
     ['late', 10],
     ['partition', 10],
     ['handover', 10],
+    ['shortage', 10],
   ] as const)('finds no violation: %s', async (kind, runs) => {
     const { failure } = await search(kind, { runs: isFullRun ? 3 * runs : runs, seed: 20 });
     expect(failure?.trace.join('\n')).toBeUndefined();

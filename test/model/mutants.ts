@@ -41,7 +41,7 @@ export interface Mutant {
   readonly seed?: number;
 }
 
-const { step, Followers, SendCheck, mayDeliverRuns, outcomesOf, actionsFor, awaitsAnnouncement } =
+const { step, Followers, SendCheck, mayDeliverRuns, outcomesOf, actionsFor, awaitsAnnouncement, refusalOf } =
   realSubject;
 
 type Step = typeof step;
@@ -139,6 +139,20 @@ const notCountingCandidate = withStep((before, observation, now) => {
 });
 
 const movingEarly = { options: { switchOn: 'promotion' } };
+
+const alwaysMovingEarly = withStep((before, observation, now) =>
+  step({ ...before, settings: { ...before.settings, switchOn: 'promotion' } }, observation, now),
+);
+
+const leaderCutOffBeforeAnnouncement = {
+  options: { switchOn: 'announcement' },
+  leader: 's3',
+  target: 'leader',
+  fault: 'drop packets',
+  phase: '+failover-state-wait-promotion',
+  faultAtMs: 300,
+  faultMs: 12_000,
+};
 
 const hungCandidate = { cause: 'planned', target: 'candidate', fault: 'freeze', faultAtMs: 0, faultMs: 3800 };
 
@@ -429,9 +443,7 @@ export const mutants: readonly Mutant[] = [
     what: 'traffic moves early to a former master, although it should wait for the announcement',
     breaks: 'no write is lost',
     fixed: returnToFormerMaster,
-    subject: withStep((before, observation, now) =>
-      step({ ...before, settings: { ...before.settings, switchOn: 'promotion' } }, observation, now),
-    ),
+    subject: alwaysMovingEarly,
   },
   {
     what: 'a report from before the selection allows an early move to a former master',
@@ -637,6 +649,49 @@ export const mutants: readonly Mutant[] = [
     kind: 'host',
     fixed: { leader: 's1', target: 'candidate', faultAtMs: 300, faultMs: 45_000 },
     subject: notCountingCandidate,
+  },
+  {
+    what: 'traffic moves before the announcement to a replica whose leader is silent for 12 s',
+    breaks: 'traffic survives',
+    kind: 'host',
+    fixed: leaderCutOffBeforeAnnouncement,
+    subject: alwaysMovingEarly,
+  },
+  {
+    what: 'a durable write is sent after its check has failed',
+    breaks: 'no write without a replica',
+    kind: 'shortage',
+    subject: { ...realSubject, refusalOf: () => undefined },
+  },
+  {
+    what: 'a resent write is refused as if it had not run',
+    breaks: 'a refused write has not run',
+    kind: 'shortage',
+    fixed: {
+      writers: [
+        {
+          client: 'durable',
+          timeoutMs: 500,
+          resends: true,
+          reconnects: true,
+          everyMs: 100,
+          burst: 1,
+          chain: 0,
+        },
+      ],
+      startMs: -1000,
+      dropsAtMs: 'write',
+    },
+    subject: {
+      ...realSubject,
+      refusalOf: (draft, request) => refusalOf(draft, { ...request, retry: undefined }),
+    },
+  },
+  {
+    what: 'a durable write is refused after the first short WAIT',
+    breaks: 'only a pause',
+    kind: 'shortage',
+    subject: { ...realSubject, decideAfterTimeout: () => ({ action: 'refuse' }) },
   },
   {
     what: 'a stream does not check a late read',

@@ -6,7 +6,7 @@ import { Deployment, type Setup } from './servers/deployment.ts';
 import { ForeignServer } from './servers/foreign-deployment.ts';
 import { durableExceptions, exceptions, type Exceptions } from './checkers/exceptions.ts';
 import { InvariantChecker } from './checkers/invariants.ts';
-import { judge } from './checkers/judge.ts';
+import { isRefusedByCheck, judge } from './checkers/judge.ts';
 import { judgeReads } from './checkers/reads.ts';
 import type { RedisNode } from './servers/redis-node.ts';
 import { ReferenceClient } from './checkers/reference-client.ts';
@@ -15,7 +15,7 @@ import { masterName } from './servers/sentinel.ts';
 import type { Server } from './servers/server.ts';
 import { Socket } from './client/socket.ts';
 import type { Timings } from './servers/timings.ts';
-import { Writer, type Read, type WriterSetup } from './client/writer.ts';
+import { Writer, type Read, type Write, type WriterSetup } from './client/writer.ts';
 
 /** What the histories of all kinds that run the whole client have in common. */
 export interface BaseHistory {
@@ -156,11 +156,23 @@ export class Simulation {
     return true;
   }
 
-  /** Whether each writer has used this master since that time. A durable write needs no reply, which can take long. */
-  hasResumed({ runs }: RedisNode, since: number): boolean {
+  /**
+   * Whether each writer has used this master since that time. A durable write needs no reply, which can take long. It may
+   * also be refused while the master lacks one of the other nodes as its replica.
+   */
+  hasResumed({ name, runs }: RedisNode, since: number): boolean {
     const tags = new Set(runs.filter(({ at }) => at >= since).map(({ tag }) => tag));
+    const isRefused = (write: Write): boolean =>
+      this.target === name &&
+      write.calledAt >= since &&
+      write.lackedReplica === true &&
+      isRefusedByCheck(write);
     return this.writers.every(({ writes, setup }) =>
-      writes.some(({ tag, reply }) => tags.has(tag) && (reply !== undefined || setup.client === 'durable')),
+      writes.some(
+        (write) =>
+          (tags.has(write.tag) && (write.reply !== undefined || setup.client === 'durable')) ||
+          isRefused(write),
+      ),
     );
   }
 

@@ -39,6 +39,8 @@ export const invariants = [
   'traffic survives',
   'no write is lost',
   'a write runs once',
+  'a refused write has not run',
+  'no write without a replica',
   'no read is stale',
   'reads stay in order',
   'only a pause',

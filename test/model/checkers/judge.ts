@@ -21,6 +21,11 @@ const leadMs = 10;
 
 const inDoubt = /^-(IN_DOUBT|CLOSED)/;
 
+/** Whether the write was refused by the check of a durable client, and not by a server. */
+export function isRefusedByCheck({ reply = '' }: Write): boolean {
+  return /^-NOREPLICAS .* has not run/.test(reply);
+}
+
 /** Returns its remarks: who has lost a write, and which exceptions allowed that. */
 export function judge(
   simulation: Simulation,
@@ -42,6 +47,8 @@ export function judge(
       const run = own.findLast(({ reply }) => reply === write.reply);
       if (write.reply?.startsWith(':') && !run)
         checker.fail('a write runs once', `${describe(write, own)}, which no node sent`);
+      if (isRefusedByCheck(write) && own.length > 0)
+        checker.fail('a refused write has not run', describe(write, own));
       if (run && count === 0) losses.push(lossOf(simulation, write, run, master, reference));
       checkRuns(simulation, write, own, count, master);
     }
@@ -183,11 +190,12 @@ function spansUndoneFailover(
   return next !== undefined && next.at < repliedAt && !master.lineage.includes(next);
 }
 
-/** Whether the error comes from `min-replicas-to-write`, or from the client's own timeout. */
-function isUnavailable({ world }: Simulation, { reply = '', calledAt, repliedAt = 0 }: Write): boolean {
-  return repliedAt - calledAt > 9990
-    ? reply.startsWith('-')
-    : reply.startsWith('-NOREPLICAS') && world.setup.wantsReplicas;
+/** Whether the error comes from `min-replicas-to-write`, from the same rule of `durable`, or from the client's own timeout. */
+function isUnavailable({ world }: Simulation, write: Write): boolean {
+  const { reply = '', calledAt, repliedAt = 0, lackedReplica = false } = write;
+  if (repliedAt - calledAt > 9990) return reply.startsWith('-');
+  if (isRefusedByCheck(write)) return lackedReplica;
+  return reply.startsWith('-NOREPLICAS') && world.setup.wantsReplicas;
 }
 
 /** The cases in "A write runs once". A durable write also needs the reply to its `WAIT`. */
@@ -239,7 +247,7 @@ function arrivedDuringPause(world: Simulation['world'], { tag, calledAt }: Write
   });
 }
 
-function describe({ tag, writer, calledAt, reply }: Write, runs: readonly Run[]): string {
+export function describe({ tag, writer, calledAt, reply }: Write, runs: readonly Run[]): string {
   const where = runs.map(({ node, at }) => `${node.name} at ${at.toFixed(1)}`).join(' and ') || 'no node';
   return `${tag} of the client '${writer.setup.client}', called at ${calledAt.toFixed(1)}, ran on ${where} and got ${reply}`;
 }

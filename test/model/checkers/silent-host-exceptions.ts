@@ -46,18 +46,23 @@ function followsFullWait(loss: Loss): boolean {
   return isInterrupted && repliedAt >= startedAt + stallMs;
 }
 
-/** Whether a sentinel missed the leader's first hello message, returned more than 8 s after the promotion, and demoted the new master. */
+/**
+ * Whether a sentinel missed the leader's first hello message, because one of the two was silent until more than 8 s after the
+ * promotion, and then demoted the new master.
+ */
 function precedesStaleDemotion(loss: Loss): boolean {
   const { simulation, run, undone } = loss;
   if (!undone?.failover) return false;
-  const { announcedAt } = undone.failover;
+  const { announcedAt, leader } = undone.failover;
   const staleAt = undone.at + staleAfterMs;
+  const wasCutOff = (sentinel: string, until: number): boolean =>
+    wasSilent(loss, sentinel, announcedAt, announcedAt + firstHelloMs) &&
+    wasSilent(loss, sentinel, staleAt, until);
   return simulation.world.conversions.some(
     ({ name, by, at }) =>
       name === run.node.name &&
       at > Math.max(run.at, announcedAt, staleAt) &&
-      wasSilent(loss, by, announcedAt, announcedAt + firstHelloMs) &&
-      wasSilent(loss, by, staleAt, at),
+      (wasCutOff(by, at) || wasCutOff(leader.name, at)),
   );
 }
 

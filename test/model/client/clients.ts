@@ -4,11 +4,13 @@ import type { ClientProcess } from './client-process.ts';
 import { core } from './load-core.ts';
 import { encode } from '../base/resp.ts';
 
-/* The clients that the guarantee names. They use only core's public API. */
+/* The clients that the guarantee names. They use core's public API. */
 
 export interface ClientSetup {
   /** `durable` is a stream with `durable: { replicas: 'all' }`. */
   readonly client: 'stream' | 'durable' | 'factory' | 'follow';
+  /** Of `durable`. Default: 10,000. */
+  readonly timeoutMs?: number | 'none';
   /** Whether a write in doubt is resent. */
   readonly resends: boolean;
   /** Whether a stream reconnects by itself. Otherwise the application opens a new one. */
@@ -62,12 +64,15 @@ function clientOn(socket: Duplex, readsLargeValues = false): Send {
 }
 
 function streamClient(setup: ClientSetup, { resolver }: Environment): Send {
-  const { client, resends, reconnects, readsLargeValues } = setup;
+  const { client, resends, reconnects, readsLargeValues, timeoutMs = 10_000 } = setup;
   const open = (): readonly [Duplex, Send] => {
     const stream = core.createFailoverStream(resolver, {
       inFlight: resends ? 'resend' : 'reject',
       reconnect: reconnects,
-      durable: client === 'durable' ? { replicas: 'all', timeoutMs: 10_000 } : undefined,
+      durable:
+        client === 'durable' ? { replicas: 'all', ...(timeoutMs !== 'none' && { timeoutMs }) } : undefined,
+      // Only adapters can set this.
+      ...(timeoutMs === 'none' && { waitsWithoutLimit: true }),
     });
     return [stream, clientOn(stream, readsLargeValues)];
   };

@@ -1,4 +1,6 @@
 import { SendCheck } from '../../../packages/core/src/connection/send-check.ts';
+import { decideAfterTimeout } from '../../../packages/core/src/engine/durable/after-timeout.ts';
+import { refusalOf } from '../../../packages/core/src/engine/durable/refuse-writes.ts';
 import { checkRead } from '../../../packages/core/src/engine/receiving/check-reply.ts';
 import { actionsFor, outcomesOf } from '../../../packages/core/src/engine/recovery/plan.ts';
 import { mayDeliverRuns } from '../../../packages/core/src/engine/short-path/receive.ts';
@@ -34,6 +36,8 @@ export const subject: {
   mayDeliverRuns: typeof mayDeliverRuns;
   outcomesOf: typeof outcomesOf;
   actionsFor: typeof actionsFor;
+  decideAfterTimeout: typeof decideAfterTimeout;
+  refusalOf: typeof refusalOf;
   Followers: typeof Followers;
   SendCheck: typeof SendCheck;
 } = {
@@ -49,6 +53,8 @@ export const subject: {
   mayDeliverRuns,
   outcomesOf,
   actionsFor,
+  decideAfterTimeout,
+  refusalOf,
   Followers,
   SendCheck,
 };

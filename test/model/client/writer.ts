@@ -22,6 +22,8 @@ export interface Write {
   readonly calledAt: number;
   /** The share of the writer's time that this write stands for. */
   readonly forMs: number;
+  /** Whether a master lacked one of the other nodes as its replica at the call. */
+  readonly lackedReplica?: boolean;
   reply?: string;
   repliedAt?: number;
   /** Whether any replica had it by then. */
@@ -119,12 +121,13 @@ export class Writer {
   }
 
   async #write(forMs: number, following: number): Promise<void> {
-    const { clock, trace } = this.#world;
+    const { clock, trace, nodes } = this.#world;
     const write: Write = {
       tag: `${this.#name}${this.writes.length}`,
       writer: this,
       calledAt: clock.now,
       forMs,
+      lackedReplica: nodes.some(({ isMaster, online }) => isMaster && online.length < nodes.length - 1),
     };
     this.writes.push(write);
     this.#pending++;
