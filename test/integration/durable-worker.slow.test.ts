@@ -1,6 +1,6 @@
 // A BullMQ worker on a durable client without timeouts, on both libraries at once.
 
-import { createResolver, retryInDoubt, type Resolver } from '@switchmaster/core';
+import { createResolver, isUnavailable, retryInDoubt, type Resolver } from '@switchmaster/core';
 import { replicaWaitMs } from '@switchmaster/core/internal';
 import { createRedis } from '@switchmaster/ioredis';
 import { createClient } from '@switchmaster/node-redis';
@@ -21,7 +21,7 @@ const ignore = (): void => {};
 class Application implements AsyncDisposable {
   readonly acknowledged = new Set<string>();
   readonly finished = new Set<string>();
-  readonly errors: string[] = [];
+  readonly errors: Error[] = [];
   ticks = 0;
   readonly #queue: Queue;
   readonly #worker: Worker;
@@ -32,7 +32,7 @@ class Application implements AsyncDisposable {
   constructor(name: string, client: object, disconnect: () => void) {
     const connection = client as ConnectionOptions;
     const defaultJobOptions = { attempts: 5 };
-    const onError = ({ message }: Error): void => void this.errors.push(message);
+    const onError = (error: Error): void => void this.errors.push(error);
     const options = { connection, lockDuration, stalledInterval: 1000, drainDelay: 1, concurrency: 2 };
     this.#queue = new Queue(name, { connection, defaultJobOptions }).on('error', onError);
     this.#worker = new Worker(name, (job) => this.#process(job), options).on('error', onError);
@@ -49,6 +49,10 @@ class Application implements AsyncDisposable {
     const [jobs, ticks] = [this.finished.size, this.ticks];
     await until(() => this.finished.size > jobs + 10, { ...longWait, what: 'further jobs' });
     await until(() => this.ticks > ticks + 2, { ...longWait, what: 'the scheduler' });
+  }
+
+  failedCount(): Promise<number> {
+    return this.#queue.getFailedCount();
   }
 
   async stopAdding(): Promise<void> {
@@ -99,7 +103,7 @@ async function startApplications(resolver: Resolver, durable: Durable): Promise<
 interface Fault {
   readonly title: string;
   readonly durable?: Durable;
-  /** Whether a write can be in doubt, because its connection ends. */
+  /** Whether a write can fail, because its connection ends. */
   readonly replacesMaster?: boolean;
   readonly inject: (cluster: Cluster, master: ClusterNode, resolver: Resolver) => Promise<unknown>;
 }
@@ -158,7 +162,8 @@ test.each(faults)(
     await Promise.all(applications.map((one) => one.stopAdding()));
     for (const { acknowledged, finished } of applications)
       await eventually(() => expect([...acknowledged.difference(finished)]).toEqual([]), longWait);
-    const inDoubt = applications.flatMap(({ errors }) => errors).filter((one) => one.includes('IN_DOUBT'));
-    expect(replacesMaster ? [] : inDoubt).toEqual([]);
+    expect(await Promise.all(applications.map((one) => one.failedCount()))).toEqual([0, 0]);
+    if (replacesMaster) return;
+    expect(applications.flatMap(({ errors }) => errors).filter(isUnavailable)).toEqual([]);
   },
 );
