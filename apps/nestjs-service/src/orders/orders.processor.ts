@@ -4,8 +4,8 @@ import type { Job } from 'bullmq';
 import { OrdersGateway } from './orders.gateway.js';
 import type { Order } from './orders.service.js';
 
-// The default `runRetryDelay` can delay a shutdown by 15 s. While no replica is up, each restart can stall a job.
-@Processor('orders', { autorun: false, runRetryDelay: 1000, maxStalledCount: 10 })
+// The default `runRetryDelay` can delay a shutdown by 15 s.
+@Processor('orders', { autorun: false, runRetryDelay: 1000 })
 export class OrdersProcessor extends WorkerHost implements OnApplicationBootstrap {
   private readonly logger = new Logger(OrdersProcessor.name);
 
