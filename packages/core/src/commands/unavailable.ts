@@ -41,7 +41,7 @@ const glideClasses = new Set(['TimeoutError', 'ConnectionError', 'ClosingError',
  */
 export function isUnavailable(error: unknown): boolean {
   if (!Error.isError(error)) return false;
-  if (isSwitchmasterError(error)) return isTransient(error);
+  if (isSwitchmasterError(error)) return !isPermanent(error);
   return (
     isInDoubt(error) ||
     isUnavailableReply(error.message) ||
@@ -51,8 +51,8 @@ export function isUnavailable(error: unknown): boolean {
 }
 
 /** An error that was restored from a reply has only its code. */
-function isTransient({ code, permanent }: { code: SwitchmasterErrorCode; permanent?: boolean }): boolean {
-  return !(permanent ?? new SwitchmasterError(code, '').permanent);
+function isPermanent({ code, permanent }: { code: SwitchmasterErrorCode; permanent?: boolean }): boolean {
+  return permanent ?? new SwitchmasterError(code, '').permanent;
 }
 
 function isUnavailableReply(message: string): boolean {
@@ -60,7 +60,7 @@ function isUnavailableReply(message: string): boolean {
   const reply = message.replace(/^([A-Z_]+):/, '$1');
   // A client without an adapter gets the error replies of a stream or of the proxy.
   const code = /^([A-Z_]+) switchmaster: /.exec(reply)?.[1] as SwitchmasterErrorCode | undefined;
-  if (code) return isTransient({ code });
+  if (code) return !isPermanent({ code });
   // In a failover, `READONLY` does not reach the caller. It means that the caller has written to a replica.
   return /^BUSY \w+ is busy/.test(reply) || (classifyServerError(reply) !== undefined && !isDemotion(reply));
 }
