@@ -88,10 +88,19 @@ export function isSwitchmasterError(value: unknown): value is SwitchmasterError 
   return hasBrand(value, errorBrand);
 }
 
+/** The text of anything that was thrown. An application's error can have any `message`, such as a validation result. */
+export function messageOf(error: unknown): string {
+  const message: unknown = Error.isError(error) || error instanceof Error ? error.message : error;
+  try {
+    return String(message);
+  } catch {
+    // An object without a prototype cannot be converted.
+    return Object.prototype.toString.call(message);
+  }
+}
+
 export function asSwitchmasterError(error: unknown, code: SwitchmasterErrorCode): SwitchmasterError {
-  if (isSwitchmasterError(error)) return error;
-  const message = Error.isError(error) ? error.message : String(error);
-  return new SwitchmasterError(code, message, { cause: error });
+  return isSwitchmasterError(error) ? error : new SwitchmasterError(code, messageOf(error), { cause: error });
 }
 
 /**

@@ -47,3 +47,11 @@ it('passes a SwitchmasterError through', () => {
   const error = new SwitchmasterError('TIMED_OUT', 'late');
   expect(asStoreError(error, 'GET')).toBe(error);
 });
+
+it.each([[['name must be a string']], [undefined], [Object.create(null)]])(
+  'wraps an error whose message is %j',
+  (message: unknown) => {
+    const cause = Object.assign(new Error(), { message });
+    expect(asStoreError(cause, 'GET')).toMatchObject({ code: 'MASTER_UNREACHABLE', cause });
+  },
+);

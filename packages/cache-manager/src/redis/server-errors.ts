@@ -1,4 +1,5 @@
 import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
+import { messageOf } from '@switchmaster/core/internal';
 
 /** A Redis error reply starts with an uppercase code. */
 export const serverError: RegExp = /^[A-Z]{2,} /;
@@ -9,7 +10,7 @@ const writesRefused = /^(?:NOREPLICAS|MISCONF) /;
 
 /** Whether `error` is an error reply from Redis, which means that the command did not run. */
 export function isServerError(error: unknown): error is Error {
-  return error instanceof Error && !isSwitchmasterError(error) && serverError.test(error.message);
+  return error instanceof Error && !isSwitchmasterError(error) && serverError.test(messageOf(error));
 }
 
 /** Whether `error` is an error reply from a master that still serves reads. */
@@ -39,7 +40,7 @@ const authError = /^(?:NOPERM|NOAUTH|WRONGPASS) /;
 /** Wraps a client or server error in a `SwitchmasterError` that names the operation. */
 export function asStoreError(error: unknown, operation: string): SwitchmasterError {
   if (isSwitchmasterError(error)) return error;
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   const code = authError.test(message)
     ? 'AUTH_REFUSED'
     : isPermanentServerError(error)

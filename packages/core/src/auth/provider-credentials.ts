@@ -1,5 +1,5 @@
 import { deadline, keepProcessAlive, now } from '../clock.ts';
-import { SwitchmasterError } from '../errors.ts';
+import { messageOf, SwitchmasterError } from '../errors.ts';
 import { kindOf } from '../validate.ts';
 import { DynamicCredentials, normalizeCredentials, type Credentials } from './credentials.ts';
 
@@ -88,7 +88,7 @@ export class ProviderCredentials extends DynamicCredentials {
     try {
       result = await this.#provider.call();
     } catch (cause) {
-      throw this.#error(`threw: ${cause instanceof Error ? cause.message : kindOf(cause)}`, { cause });
+      throw this.#error(`threw: ${cause instanceof Error ? messageOf(cause) : kindOf(cause)}`, { cause });
     }
     try {
       const credentials = this.#provider.parse(result);

@@ -56,3 +56,23 @@ test.each<[string, unknown, boolean]>([
 ])('classifies %s', (_, error, expected) => {
   expect(isUnavailable(error)).toBe(expected);
 });
+
+test.each([[['Command timed out']], [undefined], [null], [404], [{ en: 'no' }], [Object.create(null)]])(
+  'an error whose message is %j is no outage, also inside the error of a transaction',
+  (message: unknown) => {
+    const error = Object.assign(new TimeoutError(), { message });
+    expect(isUnavailable(error)).toBe(false);
+    expect(isUnavailable(Object.assign(aborted(), { previousErrors: [error] }))).toBe(false);
+  },
+);
+
+test('an error that contains itself is no outage', () => {
+  const error = new Error('The comment is invalid');
+  expect(isUnavailable(Object.assign(error, { replies: [error] }))).toBe(false);
+});
+
+test('an error without a class is no outage', () => {
+  expect(isUnavailable(Object.setPrototypeOf(new Error('Invalid'), Object.create(null) as object))).toBe(
+    false,
+  );
+});

@@ -40,14 +40,14 @@ const glideClasses = new Set(['TimeoutError', 'ConnectionError', 'ClosingError',
  * }
  */
 export function isUnavailable(error: unknown): boolean {
-  if (!Error.isError(error)) return false;
+  return Error.isError(error) && (isOutage(error) || hasOnlyUnavailableParts(error));
+}
+
+function isOutage(error: Error): boolean {
   if (isSwitchmasterError(error)) return !isPermanent(error);
-  return (
-    isInDoubt(error) ||
-    isUnavailableReply(error.message) ||
-    isLibraryError(error) ||
-    hasOnlyUnavailableParts(error)
-  );
+  if (isInDoubt(error)) return true;
+  // An application's error can have any `message`, such as a validation result.
+  return typeof error.message === 'string' && (isUnavailableReply(error.message) || isLibraryError(error));
 }
 
 /** An error that was restored from a reply has only its code. */
@@ -77,10 +77,11 @@ function isLibraryError(error: Error): boolean {
 function hasOnlyUnavailableParts(error: Error & { previousErrors?: unknown; replies?: unknown }): boolean {
   const parts = error.previousErrors ?? error.replies;
   const errors = Array.isArray(parts) ? parts.filter((part) => Error.isError(part)) : [];
-  return errors.length > 0 && errors.every(isUnavailable);
+  return errors.length > 0 && errors.every(isOutage);
 }
 
-function classNamesOf(value: object): string[] {
-  const prototype = Reflect.getPrototypeOf(value);
-  return prototype ? [prototype.constructor.name, ...classNamesOf(prototype)] : [];
+function classNamesOf(value: object): (string | undefined)[] {
+  const prototype: { readonly constructor?: { readonly name: string } } | null =
+    Reflect.getPrototypeOf(value);
+  return prototype ? [prototype.constructor?.name, ...classNamesOf(prototype)] : [];
 }

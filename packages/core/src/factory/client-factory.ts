@@ -1,6 +1,6 @@
 import { keepProcessAlive, maxTimeoutMs } from '../clock.ts';
 import { internalsOf } from '../resolver/internals.ts';
-import { SwitchmasterError, toSentence } from '../errors.ts';
+import { messageOf, SwitchmasterError, toSentence } from '../errors.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import { checkResolver, invalid, kindOf, knownKeys } from '../validate.ts';
 import { throwIfAborted, untilAborted } from '../waiters.ts';
@@ -40,7 +40,7 @@ export function createClientFactory<Client>(
     move: (to) => clients.move(to),
   });
   const diagnose = (): SwitchmasterError => {
-    const cause = clients.lastError instanceof Error ? `: ${clients.lastError.message.trim()}` : '';
+    const cause = clients.lastError instanceof Error ? `: ${messageOf(clients.lastError).trim()}` : '';
     const message = `No client has been created for master '${resolver.name}'${cause}`;
     return new SwitchmasterError('TIMED_OUT', toSentence(message));
   };

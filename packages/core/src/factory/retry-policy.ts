@@ -42,5 +42,5 @@ export function retryAfter(attempt: FailedAttempt): Retry {
 /** Does not match `ETIMEDOUT`, which is a broken connection. */
 function isTimeout(error: unknown): boolean {
   const { name, message } = Object(error) as Partial<Error>;
-  return /timeout|timed out/i.test(`${name} ${message}`);
+  return [name, message].some((text) => typeof text === 'string' && /timeout|timed out/i.test(text));
 }

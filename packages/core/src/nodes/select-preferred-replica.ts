@@ -1,5 +1,5 @@
 import type { NodeAddress } from '../address.ts';
-import { SwitchmasterError } from '../errors.ts';
+import { messageOf, SwitchmasterError } from '../errors.ts';
 import { sortReplicas, type ReplicaSelector, type ReadableReplica } from './replica-selector.ts';
 import { asMap, ReplyError } from '../wire/resp/reply.ts';
 import { dialAndCheckRole, type DialSuccess, type DialFailure, type DialContext } from './dial-context.ts';
@@ -30,7 +30,7 @@ export async function selectPreferredReplica(
     chosen = sortReplicas(readable, prefer)[0]?.dialed;
     return chosen ?? {};
   } catch (cause) {
-    const message = `The \`prefer\` function threw: ${cause instanceof Error ? cause.message : String(cause)}`;
+    const message = `The \`prefer\` function threw: ${messageOf(cause)}`;
     return { error: new SwitchmasterError('INVALID_OPTION', message, { cause }) };
   } finally {
     for (const { dialed } of probed) if (dialed !== chosen) dialed.connection.destroy();

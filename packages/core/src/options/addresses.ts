@@ -8,7 +8,7 @@ import {
   type NodeAddress,
   type ServerKind,
 } from '../address.ts';
-import { SwitchmasterError } from '../errors.ts';
+import { messageOf, SwitchmasterError } from '../errors.ts';
 import { invalid, kindOf, show } from '../validate.ts';
 import { expandJsonAddresses } from './json-addresses.ts';
 import { isUrl, parseDeploymentUrl, splitAddresses, type DeploymentUrl } from './url.ts';
@@ -110,7 +110,6 @@ function callMap(map: (address: NodeAddress) => unknown, { host, port }: NodeAdd
   try {
     return map({ host, port });
   } catch (cause) {
-    const reason = Error.isError(cause) ? cause.message : String(cause);
-    throw new SwitchmasterError('INVALID_OPTION', `\`${call}\` threw: ${reason}`, { cause });
+    throw new SwitchmasterError('INVALID_OPTION', `\`${call}\` threw: ${messageOf(cause)}`, { cause });
   }
 }

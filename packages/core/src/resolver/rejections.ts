@@ -1,6 +1,6 @@
 import { isInDoubt } from '../commands/retry-in-doubt.ts';
 import { shared } from '../cross-copy.ts';
-import { isSwitchmasterError } from '../errors.ts';
+import { isSwitchmasterError, messageOf } from '../errors.ts';
 import type { Resolver } from './types.ts';
 
 /** The errors of commands that `@switchmaster/telemetry` counts and the NestJS module logs. */
@@ -28,5 +28,5 @@ export function reportRejection(resolver: Resolver | undefined, error: unknown):
 function rejectionCodeOf(error: unknown): RejectionCode | undefined {
   if (isInDoubt(error)) return 'IN_DOUBT';
   if (isSwitchmasterError(error) && error.code === 'HOLD_LIMIT') return error.code;
-  return error instanceof Error && /\bNOREPLICAS\b/.test(error.message) ? 'NOREPLICAS' : undefined;
+  return error instanceof Error && /\bNOREPLICAS\b/.test(messageOf(error)) ? 'NOREPLICAS' : undefined;
 }

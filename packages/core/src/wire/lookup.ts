@@ -2,6 +2,7 @@ import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import type { LookupFunction } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import { deadline, nextTick, now } from '../clock.ts';
+import { messageOf } from '../errors.ts';
 import { enqueueLookup } from './lookup-queue.ts';
 
 /*
@@ -148,7 +149,7 @@ function start(
   done: (result: Result) => void,
 ): void {
   const fail = (cause: unknown): void => {
-    const message = `DNS lookup of ${host} failed: ${Error.isError(cause) ? cause.message : String(cause)}`;
+    const message = `DNS lookup of ${host} failed: ${messageOf(cause)}`;
     const { code } = Object(cause) as NodeJS.ErrnoException;
     // The code of a `DOMException` is a number.
     const fields = typeof code === 'string' ? { code } : {};

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { isClosedError } from './unhandled-rejections.ts';
 
 const bundle = pathToFileURL(await bundleProgram('packages/nestjs/src/connection/unhandled-rejections.ts'));
 
@@ -31,4 +32,8 @@ test('a rejection that the second copy has delayed fails the process after its s
   `;
   const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '--eval', program]);
   expect([status, String(stderr)]).toEqual([1, expect.stringContaining('Error: delayed')]);
+});
+
+test("an application's rejection with any `message` is not that of a closed client", () => {
+  expect(isClosedError(Object.assign(new Error(), { message: Object.create(null) as object }))).toBe(false);
 });
