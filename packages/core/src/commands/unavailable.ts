@@ -14,6 +14,7 @@ const libraryMessages = [
   /^Command timed out after \d+ms waiting (?:to be sent|for a reply)/,
   /^(?:The client is (?:closed|offline)|Disconnects client|The queue is full)$/,
   /^Socket closed unexpectedly$/,
+  /^Timeout waiting for a client(?: after [\d.]+ms)?$/,
   // both
   /^Socket timeout(?: timeout)?\. Expecting data/,
 ];
