@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { runExample, typeErrors } from '@switchmaster/test-support/readme';
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
-import { eventually } from '@switchmaster/testing';
+import { eventually, startCluster } from '@switchmaster/testing';
 import type { Cache } from 'cache-manager';
 import { expect, test, vi } from 'vitest';
 import {
@@ -18,7 +18,7 @@ import {
 } from './documented-servers.ts';
 import { requestUntilClosed } from './keep-alive.ts';
 import { operatorShell } from './operator-shell.ts';
-import { libraries, type Library, recipeFiles, stubApplication } from './recipes.ts';
+import { libraries, type Library, recipeFiles, stubApplication, stubVariables } from './recipes.ts';
 
 const page = await readPage('production');
 const files = ['cache', 'queue', 'counter', 'sessions', 'lock', 'limiter', 'app'];
@@ -47,7 +47,8 @@ test.for(libraries)(
   async (library, { signal }) => {
     const servers = await startDocumentedServers();
     await expectNoFindings(servers);
-    await using service = await startService(servers, library);
+    stubApplication(servers);
+    await using service = await startService(library);
     expect([await service.get('/live'), await service.get('/ready')]).toEqual(['OK', 'PONG']);
     expect(await service.cache.wrap('answer', () => 42)).toBe(42);
     expect(await service.cache.get('answer')).toBe(42);
@@ -91,6 +92,21 @@ test.for(libraries)(
   },
 );
 
+test.each(libraries)('%s: the recipes run on one server with SWITCHMASTER_SINGLE_NODE', async (library) => {
+  await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+  stubVariables({ REDIS_URL: `redis://${(await cluster.master()).address}`, SWITCHMASTER_SINGLE_NODE: '1' });
+  await using service = await startService(library);
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  expect([await service.get('/ready'), await service.get('/')]).toEqual(['PONG', '1']);
+  await service.sendLetter('Ada', 'order-1');
+  await eventually(() => expect(log.mock.calls).toEqual([['to Ada']]));
+  expect(await service.cache.wrap('answer', () => 42)).toBe(42);
+  expect(await service.cache.get('answer')).toBe(42);
+  expect(await service.userOf(await service.logIn('Ada'))).toBe('Ada');
+  expect(await service.withLock('lock', () => service.withLock('lock', async () => 'twice'))).toBe('busy');
+  await eventually(async () => expect(await service.isAllowed('Ada', 1, 60_000)).toBe(false));
+});
+
 interface Recipes {
   readonly cache: Cache;
   readonly sendLetter: (to: string, jobId: string) => Promise<unknown>;
@@ -106,8 +122,7 @@ interface Service extends Recipes, AsyncDisposable {
   get(path: string): Promise<string>;
 }
 
-async function startService(servers: DocumentedServers, library: Library): Promise<Service> {
-  stubApplication(servers);
+async function startService(library: Library): Promise<Service> {
   vi.stubEnv('HOST', '127.0.0.1');
   vi.stubEnv('PORT', '0');
   const { exports } = await runExample(recipeFiles(library, files), {

@@ -32,10 +32,15 @@ export function localVariables({ name, sentinels }: Cluster): NodeJS.Dict<string
   };
 }
 
-/** Sets the variables, and silences the recipes' logging. */
+/** Sets the variables until the test ends, and silences the recipes' logging. */
 export function stubApplication(servers: DocumentedServers | Cluster): void {
-  const variables = 'localize' in servers ? applicationVariables(servers) : localVariables(servers);
+  stubVariables('localize' in servers ? applicationVariables(servers) : localVariables(servers));
+}
+
+/** {@link stubApplication} with other variables. */
+export function stubVariables(variables: NodeJS.Dict<string>): void {
   for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
   // The `loss` event also counts writes that were never acknowledged.
   for (const method of ['info', 'warn', 'error'] as const) vi.spyOn(console, method).mockReturnValue();
 }

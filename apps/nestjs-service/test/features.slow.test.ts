@@ -1,14 +1,14 @@
 import { type ThrottlerStorage, ThrottlerStorageService } from '@nestjs/throttler';
 import { SubscribeMessage, WebSocketGateway } from '@nestjs/websockets';
 import { SwitchmasterError } from '@switchmaster/core';
-import { eventually, until } from '@switchmaster/testing';
+import { eventually, startCluster, until } from '@switchmaster/testing';
 import { io } from 'socket.io-client';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OrdersGateway } from '../src/orders/orders.gateway.js';
 import { type Order, OrdersService } from '../src/orders/orders.service.js';
 import { RateLimitStorage } from '../src/redis/rate-limit.storage.js';
 import { RUN_SCRIPT, type RunScript } from '../src/redis/run-script.js';
-import { startServers } from './servers.js';
+import { setVariables, startServers } from './servers.js';
 import { libraries, startService } from './service.js';
 
 /** These tests inject no crash, so a busy machine must not look like one. */
@@ -59,6 +59,22 @@ describe.each(libraries)('with %s', (library) => {
       `switchmaster_master{master_name="mymaster",master_address="${master.address}"} 1`,
     );
     expect(metrics).toMatch(/^switchmaster_cache_misses_total\{.*cache="shop"\} [1-9]/m);
+  });
+
+  test('an order is stored and shipped on one server without replicas', async () => {
+    const cluster = await startCluster({ ...servers, replicas: 0 });
+    onTestFinished(() => cluster.stop());
+    setVariables({ REDIS_URL: `redis://${(await cluster.master()).address}`, SWITCHMASTER_SINGLE_NODE: '1' });
+    const service = await startService(library);
+
+    expect((await service.put('/orders/1', { item: 'tea' })).status).toBe(200);
+    await eventually(async () => expect(await service.queue.getCompletedCount()).toBe(1));
+    expect(await (await service.get('/prices/tea')).json()).toEqual({ item: 'tea', price: 3 });
+    await eventually(async () =>
+      expect(await (await service.get('/ready')).json()).toMatchObject({
+        details: { redis: { status: 'up' } },
+      }),
+    );
   });
 
   test('invalid and unknown orders and prices are refused', async () => {

@@ -96,3 +96,9 @@ it('unknown SWITCHMASTER_* variables are checked although a flag has the address
     'SWITCHMASTER_VERSION is ignored. There is no such variable.',
   ]);
 });
+
+it('SWITCHMASTER_SINGLE_NODE does not keep a command without durable writes from the sentinels', async () => {
+  expect(await read({ ...own, SWITCHMASTER_SINGLE_NODE: '1' })).toMatchObject({
+    sentinels: ['s1:26379', 's2:26379'],
+  });
+});

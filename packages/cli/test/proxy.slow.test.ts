@@ -9,12 +9,15 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { Environment } from '../src/options/environment.ts';
 import { cli, flagsOf } from './switchover-support.ts';
 
 interface Listening {
   readonly type: 'listening';
   readonly address: { readonly host: string; readonly port: number };
 }
+
+type Command = readonly [string, ...string[]];
 
 describe('proxy', () => {
   let cluster: Cluster;
@@ -38,9 +41,14 @@ describe('proxy', () => {
   });
 
   /** Runs a proxy with `flags`, and sends it `commands` on one connection. Errors are returned as strings. */
-  async function send(
+  function send(flags: readonly string[], ...commands: readonly Command[]): Promise<unknown[]> {
+    return sendWith([...flags, ...flagsOf(cluster)], {}, commands);
+  }
+
+  async function sendWith(
     flags: readonly string[],
-    ...commands: readonly (readonly [string, ...string[]])[]
+    env: Environment,
+    commands: readonly Command[],
   ): Promise<unknown[]> {
     const stop = new AbortController();
     const replies: unknown[] = [];
@@ -52,10 +60,7 @@ describe('proxy', () => {
     const onOutput = (text: string): void => {
       sent ??= sendAll(JSON.parse(text.split('\n')[0] ?? '') as Listening).finally(() => stop.abort());
     };
-    await cli(['proxy', '--listen', '0', '--json', ...flags, ...flagsOf(cluster)], {
-      signal: stop.signal,
-      onOutput,
-    });
+    await cli(['proxy', '--listen', '0', '--json', ...flags], { signal: stop.signal, env, onOutput });
     await sent;
     return replies;
   }
@@ -66,6 +71,27 @@ describe('proxy', () => {
     [['--durable', '2', '--durable-timeout-ms', '50'], /IN_DOUBT/],
   ])('with %j and one replica, replies to a write with %s', async (flags, expected) => {
     expect(await send(flags, ['SET', 'key', 'value'])).toEqual([expect.stringMatching(expected)]);
+  });
+
+  describe('with SWITCHMASTER_SINGLE_NODE', () => {
+    const env = { SWITCHMASTER_SINGLE_NODE: '1' };
+
+    test('--durable has no effect', async () => {
+      const { address } = await cluster.master();
+      const flags = ['--url', `redis://${address}`, '--durable', '2', '--durable-timeout-ms', '50'];
+      expect(await sendWith(flags, env, [['SET', 'key', 'value']])).toEqual(['OK']);
+    });
+
+    test('refuses sentinels, and names the variable', async () => {
+      const stop = new AbortController();
+      const options = { env, signal: stop.signal, onOutput: () => stop.abort() };
+      expect(await cli(['proxy', '--listen', '0', ...flagsOf(cluster)], options)).toMatchObject({
+        exitCode: 2,
+        stderr: expect.stringMatching(
+          /^error: SWITCHMASTER_SINGLE_NODE cannot be combined with sentinels/,
+        ) as unknown,
+      });
+    });
   });
 
   test('sends reads to a replica with --read-replicas', async () => {

@@ -14,6 +14,7 @@ assertNoLeaks();
 vi.resetModules();
 const theirs = await import('../src/index.ts');
 const theirInternals = await import('../src/resolver/internals.ts');
+const theirStreams = await import('../src/stream/options.ts');
 
 describe('two copies of this package in one process', () => {
   it('have separate classes', () => expect(theirs.SwitchmasterError).not.toBe(ours.SwitchmasterError));
@@ -27,6 +28,12 @@ describe('two copies of this package in one process', () => {
     await using other = theirs.createResolver({ name: 'mymaster', sentinels });
     await other.master(within(20_000));
     await eventually(() => expect(fakes.sentinels.map(({ accepted }) => accepted)).toEqual([1, 1, 1]));
+  });
+
+  it("apply `singleNode` of each other's resolvers", async () => {
+    await using fakes = await startFakes();
+    await using resolver = ours.createResolver({ nodes: [addressOnly(fakes.master)], singleNode: true });
+    expect(theirStreams.parseStreamOptions(resolver, { durable: true }, undefined).durable).toBeUndefined();
   });
 
   it("recognize each other's resolvers, sockets and errors", async () => {

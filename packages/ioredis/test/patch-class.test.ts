@@ -55,6 +55,10 @@ describe('the failover options', () => {
     expect(options.Connector).toBe(SentinelConnector);
   });
 
+  test('`singleNode` is refused, because the client has sentinels', () => {
+    expect(() => create({ singleNode: true })).toThrow('`singleNode` cannot be applied');
+  });
+
   test('`sentinelCommandTimeout` causes a warning only if it exceeds the timeout in effect', () => {
     const warningsFor = (options: object): string[] => warningsOf(() => create(options));
     expect(warningsFor({ sentinelCommandTimeout: 1000 })).toEqual([]);

@@ -64,6 +64,8 @@ describe.each(Object.entries({ hooked, imported }))('createSentinel(), %s', (_, 
   test.each([
     [{ node: { tls: true } }, '`node` cannot be applied'],
     [{ nodeClientOptions: { onMinority: 'hold' } }, '`onMinority` cannot be applied'],
+    [{ singleNode: true }, '`singleNode` cannot be applied'],
+    [{ nodeClientOptions: { singleNode: true } }, '`singleNode` cannot be applied'],
     [{ onMinority: 'stop' }, '`onMinority`: expected'],
     [{ nodeClientOptions: { socket: { ca: 'a' } } }, '`nodeClientOptions.socket.ca` cannot be applied'],
     [{ sentinelClientOptions: { socket: { cert: 'a' } } }, '`sentinelClientOptions.socket.cert` cannot'],

@@ -73,6 +73,7 @@ function valueAt(settings: Settings, path: SettingPath): unknown {
 /** The settings that make up one of core's options. */
 function pathsOf(option: string): readonly SettingPath[] {
   if (/^(connect|command)TimeoutMs$/.test(option)) return ['timeoutMs'];
+  if (option === 'singleNode') return [option];
   const [, name, key] = /^(name|sentinels|sentinel|node)(?:\[\d+\])?(?:\.(\w+))?$/.exec(option) ?? [];
   if (name === 'name') return ['name'];
   if (name === 'sentinels') return ['sentinels', 'url'];

@@ -15,7 +15,7 @@ const two = [
 const ofServer = ['username', 'password', 'passwordFile', 'tls', 'ca', 'cert', 'key', 'servername'] as const;
 const keys: readonly EnvironmentKey[] = [
   ...(['name', 'url', 'sentinels', 'sentinelPort', 'host', 'port', 'database'] as const),
-  ...(['mapAddress', 'timeoutMs'] as const),
+  ...(['mapAddress', 'timeoutMs', 'singleNode'] as const),
   ...ofServer.flatMap((key) => [`sentinel.${key}`, `node.${key}`] as const),
 ];
 

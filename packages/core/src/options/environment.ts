@@ -6,6 +6,7 @@ import { parseAddressString, parseLocation, type Location } from './addresses.ts
 import type { ResolverOptions } from './types.ts';
 import { credentialOrigins, parseTls, type ServerOptions } from './server.ts';
 import * as setting from './settings.ts';
+import { checkSingleNode } from './single-node.ts';
 import { checkVariables } from './refusals/check-variables.ts';
 import { foreignSentinelVariables } from './refusals/variable-warnings.ts';
 import { unknownVariablesIn } from './refusals/unknown-variables.ts';
@@ -39,6 +40,7 @@ export function settingsFromEnv(env: Environment = process.env): DeploymentEnvir
       database: read(env, 'database', toDatabase),
       mapAddress: read(env, 'mapAddress', setting.mappings),
       timeoutMs: read(env, 'timeoutMs', setting.milliseconds),
+      singleNode: read(env, 'singleNode', toBoolean),
     }),
     sentinel: serverIn(env, 'sentinel'),
     node: serverIn(env, 'node'),
@@ -58,7 +60,7 @@ export function settingsFromEnv(env: Environment = process.env): DeploymentEnvir
  */
 export function optionsFromEnv(env: Environment = process.env): ResolverOptions {
   const settings = settingsFromEnv(env);
-  const { name, url, database, mapAddress, timeoutMs } = settings;
+  const { name, url, database, mapAddress, timeoutMs, singleNode } = settings;
   const sentinels = url ?? listedSentinels(env, settings);
   if (sentinels === undefined) throw noAddressError(env);
   const location = parseLocation(
@@ -66,6 +68,7 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
     sourceIn(env),
     url !== undefined && isUrl(url) ? 'node' : 'sentinel',
   );
+  if (singleNode) checkSingleNode(location, 'SWITCHMASTER_SINGLE_NODE');
   for (const message of checkVariables(env, settings, location)) warnIgnored(message);
   const node = serverOptions(env, settings.node, 'node');
   const sentinel = serverOptions(env, settings.sentinel, 'sentinel');
@@ -78,6 +81,7 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
     ...((node?.tls || sentinel?.tls) && { [tlsFromEnv]: { node: node?.tls, sentinel: sentinel?.tls } }),
     ...(mapAddress && { mapAddress: setting.addressMap(mapAddress, () => 'SWITCHMASTER_MAP_ADDRESS') }),
     ...(timeoutMs !== undefined && { connectTimeoutMs: timeoutMs, commandTimeoutMs: timeoutMs }),
+    ...(singleNode && { singleNode }),
   };
 }
 

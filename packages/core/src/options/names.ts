@@ -21,6 +21,7 @@ const resolverOnlyNames = Object.keys({
   discoveryTimeoutMs: 0,
   guard: 0,
   prefer: 0,
+  singleNode: 0,
   nodes: 0,
   url: 0,
 } satisfies Record<Exclude<keyof ResolverOptions, SetName> | 'nodes' | 'url', 0>);

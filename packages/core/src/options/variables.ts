@@ -19,6 +19,7 @@ export interface DeploymentEnvironment {
   /** Maps announced addresses to the addresses to connect to. */
   readonly mapAddress?: Readonly<Record<string, string>>;
   readonly timeoutMs?: number;
+  readonly singleNode?: boolean;
   readonly sentinel: ServerEnvironment;
   readonly node: ServerEnvironment;
 }
@@ -96,6 +97,7 @@ export function isOwnVariable(name: string): boolean {
     ...serverKeys,
     'mapAddress',
     'timeoutMs',
+    'singleNode',
   ] as const;
   return keys.some((key) => envVarNamesFor(key).includes(name));
 }

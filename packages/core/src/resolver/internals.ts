@@ -8,6 +8,8 @@ import type { Resolver } from './types.ts';
 
 /** What streams, factories and adapters need of a resolver, beyond its public interface. */
 export interface ResolverInternals extends Versioned {
+  /** The option `singleNode`, with which `durable` has no effect. */
+  readonly isSingleNode: boolean;
   /** The current credentials and TLS options for a node. Default: the master. */
   nodeOptions(node?: NodeAddress): Promise<NodeConnectionOptions>;
   /** Chooses the server for a factory's new client, without Sentinel. */
@@ -38,6 +40,7 @@ export interface ResolverInternals extends Versioned {
 /** For a fake or custom resolver, which predicts no failover. */
 export const defaultInternals: ResolverInternals = {
   version,
+  isSingleNode: false,
   nodeOptions: () => Promise.resolve({}),
   routeClient: () => undefined,
   safeUntil: () => Infinity,

@@ -16,6 +16,7 @@ import type { MasterMonitor } from './master-monitor.ts';
 /** The internals of a resolver from `createResolver()`. Its fields are private, so that logging it prints no password. */
 export class MonitorInternals implements ResolverInternals {
   readonly version: string = version;
+  readonly isSingleNode: boolean;
   readonly #monitor: MasterMonitor;
   readonly #options: ParsedResolverOptions;
   readonly #closing: AbortSignal;
@@ -23,6 +24,7 @@ export class MonitorInternals implements ResolverInternals {
   #lastSafeUntil: number | undefined;
 
   constructor(monitor: MasterMonitor, options: ParsedResolverOptions, closing: AbortSignal) {
+    this.isSingleNode = options.singleNode;
     this.#monitor = monitor;
     this.#options = options;
     this.#closing = closing;

@@ -17,6 +17,7 @@ it.each<[boolean, string, Partial<ResolverOptions>, Partial<ResolverOptions>]>([
   [true, 'only the required options', {}, {}],
   [true, 'different sentinels, because the key is used within one source', {}, { sentinels: ['s3'] }],
   [true, 'explicit default values', {}, { switchOn: 'announcement', hold: {}, roleIntervalMs: 1000 }],
+  [true, '`singleNode`', { sentinels: 'redis://r1' }, { sentinels: 'redis://r1', singleNode: true }],
   [false, 'another name', {}, { name: 'other' }],
   [false, 'a different switchOn', {}, { switchOn: 'promotion' }],
   [false, 'no hold', {}, { hold: false }],

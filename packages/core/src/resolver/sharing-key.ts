@@ -10,11 +10,18 @@ import { Identity } from '../auth/provider-credentials.ts';
 // These keys contain credentials. Never print them.
 
 /**
- * Resolvers with the same topology source and the same key share a `MasterMonitor`. `prefer` and `database` are left
- * out because they only affect the sockets that each resolver opens for its own clients.
+ * Resolvers with the same topology source and the same key share a `MasterMonitor`. `prefer`, `database` and
+ * `singleNode` are left out because they only affect each resolver's own clients.
  */
 export function monitorKey(options: ParsedResolverOptions): string {
-  const { source: _source, database: _database, prefer: _prefer, node, ...others } = options;
+  const {
+    source: _source,
+    database: _database,
+    prefer: _prefer,
+    singleNode: _singleNode,
+    node,
+    ...others
+  } = options;
   return serialize([others, serverKey(node)]);
 }
 

@@ -77,9 +77,10 @@ const nothingReplaced =
 
 function singleServerFactories(master: NodeAddress | string): Factories {
   return {
-    resolver: ({ resolver: { name, node }, client }, connectionName) =>
+    resolver: ({ resolver: { name, node, singleNode }, client }, connectionName) =>
       createResolver({
         name: name ?? connectionName,
+        singleNode,
         ...(typeof master === 'string'
           ? { url: master }
           : {

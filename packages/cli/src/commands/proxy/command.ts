@@ -4,7 +4,7 @@ import { createServers, envVarNamesFor, foreignVariablesIn } from '@switchmaster
 import { createProxy, type Proxy, type ProxyOptions } from '@switchmaster/proxy';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { addConnectionOptions, readConnectionOptions } from '../../options/connection.ts';
-import type { Environment } from '../../options/environment.ts';
+import { settingsFromEnvironment, type Environment } from '../../options/environment.ts';
 import type { Context } from '../../terminal/context.ts';
 import { UsageError } from '../../terminal/errors.ts';
 import { createOutput } from '../../terminal/output.ts';
@@ -88,7 +88,9 @@ export function registerProxy(program: Command, context: Context): void {
   addConnectionOptions(command).action(async (options: Options) => {
     const deployment = await readConnectionOptions(command, context, refuseDatabase);
     const settings = await proxyOptions(options);
-    await using resolver = createResolver({ ...deployment, switchOn: options.switchOn });
+    // Only this command has durable writes, so the others accept the variable beside sentinels.
+    const { singleNode } = settingsFromEnvironment(context.env);
+    await using resolver = createResolver({ ...deployment, switchOn: options.switchOn, singleNode });
     const starting = start(resolver, settings);
     const output = createOutput(context, options);
     logProxyEvents(resolver, starting, output);

@@ -31,7 +31,11 @@ test.each<[string, object, Deployment]>([
   ['is unset', { switchOn: undefined, node: null, url: '' }, url],
   ['is an option of the client', { db: 1 }, url],
   ['is the URL, or its name', { url, name: 'mymaster' }, url],
-  ['is the default', { switchOn: 'announcement', hold: {}, guard: false, pingIntervalMs: 500 }, url],
+  [
+    'is the default',
+    { switchOn: 'announcement', hold: {}, guard: false, singleNode: false, pingIntervalMs: 500 },
+    url,
+  ],
   ['is equal', { sentinels: ['s1'], hold: false }, { name: 'm', sentinels: ['s1'], hold: false }],
   ['is part of a group', { node: { password: 'a' } }, { url, node: { password: 'a', tls: true } }],
   ['is equal, and invalid', { hold: 5 }, { url, hold: 5 as never }],
@@ -52,6 +56,7 @@ test.each([
   ['hold', {}, false],
   ['onMinority', 'hold', undefined],
   ['guard', true, undefined],
+  ['singleNode', true, undefined],
   ['prefer', (): never[] => [], undefined],
   ['mapAddress', { 'a:1': 'b:1' }, undefined],
 ])('`%s`: %j is refused if the resolver has %j', (name, value, inResolver) => {

@@ -57,9 +57,11 @@ const asksForProtection: Partial<Record<Setting, (value: unknown) => boolean>> =
   hold: isGroup,
   switchOn: (value) => value === 'announcement',
   onMinority: (value) => value === 'hold',
+  // Without it, durable writes would fail or wait.
+  singleNode: (value) => value === true,
 };
 
-/** The parts of an option that ask for TLS, credentials, a database, a route or a protection against lost writes. */
+/** The parts of an option that ask for TLS, credentials, a database, a route, a protection against lost writes or `singleNode`. */
 function protectionIn(option: Wanted): Wanted[] {
   const { setting, value } = option;
   if (addressNames.has(setting)) return [value].flat().flatMap((url) => wantedByUrl(url, option));
