@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { SwitchmasterError } from '../errors.ts';
+import { restoreError } from '../engine/protocol/error-reply.ts';
 import { retryInDoubt } from './retry-in-doubt.ts';
 
 const inDoubt = new SwitchmasterError('IN_DOUBT', 'The connection was lost.');
@@ -59,4 +60,12 @@ test.each<[string, unknown]>([
   const write = vi.fn<() => Promise<unknown>>().mockResolvedValue(result);
   expect(await retryInDoubt(write)).toBe(result);
   expect(write).toHaveBeenCalledOnce();
+});
+
+test('an error whose message is no string is passed on', async () => {
+  const error = Object.assign(new Error(), { message: Object.create(null) as string });
+  expect(await retryInDoubt(() => Promise.reject(error)).catch((thrown: unknown) => thrown === error)).toBe(
+    true,
+  );
+  expect(restoreError(error)).toBe(false);
 });

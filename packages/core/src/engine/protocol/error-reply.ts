@@ -1,5 +1,5 @@
 import { errorBrand } from '../../cross-copy.ts';
-import { SwitchmasterError, type SwitchmasterErrorCode } from '../../errors.ts';
+import { messageOf, SwitchmasterError, type SwitchmasterErrorCode } from '../../errors.ts';
 
 /** Encodes an error of the engine as `-CODE switchmaster: message`. */
 export function errorReply(code: SwitchmasterErrorCode, message: string): Buffer {
@@ -16,7 +16,7 @@ export function errorReply(code: SwitchmasterErrorCode, message: string): Buffer
  */
 export function restoreError(error: unknown): error is SwitchmasterError {
   if (!(error instanceof Error)) return false;
-  const [, code, message] = /\b([A-Z_]{6,}):? switchmaster: (.*)/.exec(error.message) ?? [];
+  const [, code, message] = /\b([A-Z_]{6,}):? switchmaster: (.*)/.exec(messageOf(error)) ?? [];
   if (code === undefined || message === undefined) return false;
   Object.setPrototypeOf(error, SwitchmasterError.prototype);
   Object.defineProperty(error, errorBrand, { value: true });
