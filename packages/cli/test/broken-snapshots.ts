@@ -112,6 +112,19 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     { ...nodes({ '10.0.0.1': { pingError: 'MISCONF' } }), ...settings({ flags: 'master,s_down' }) },
     ['problem refuses-writes'],
   ],
+  [
+    'the master and a replica fail PING with MISCONF',
+    nodes({ '10.0.0.1': { pingError: 'MISCONF' }, '10.0.0.2': { pingError: 'MISCONF' } }),
+    ['problem refuses-writes', 'problem refuses-writes'],
+  ],
+  [
+    'writes are paused, and a replica cannot write its append-only file',
+    nodes({
+      '10.0.0.1': { writesPaused: true },
+      '10.0.0.2': { info: info('10.0.0.2', { aof_enabled: 1, aof_last_write_status: 'err' }) },
+    }),
+    ['problem refuses-writes', 'problem refuses-writes'],
+  ],
   ['writes are paused', nodes({ '10.0.0.1': { writesPaused: true } }), ['problem refuses-writes']],
   [
     'one sentinel reports another master',

@@ -1,16 +1,9 @@
-import { execFile } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join, relative } from 'node:path';
-import { promisify } from 'node:util';
-import {
-  type Cluster,
-  eventually,
-  selfSignedCertificate,
-  serverBinary,
-  startCluster,
-} from '@switchmaster/testing';
+import { join, relative } from 'node:path';
+import { type Cluster, eventually, selfSignedCertificate, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { paste } from './advice/paste.ts';
 import { assertNoLeaks } from './doctor-support.ts';
 import { runProgram } from './program.ts';
 
@@ -50,22 +43,6 @@ const passwords = {
   SWITCHMASTER_NODE_PASSWORD: 'node-secret',
   SWITCHMASTER_SENTINEL_PASSWORD: 'sentinel-secret',
 };
-
-/** Runs the shell commands in a report, and returns their output. */
-async function paste(report: string, env: Record<string, string>): Promise<string> {
-  const lines = report
-    .split('\n')
-    .filter((line) => /^ +(if \[|for at in |.*redis-cli |done$|fi$)/.test(line));
-  const fallback = 'command -v redis-cli >/dev/null || redis-cli() { valkey-cli "$@"; }';
-  const PATH = [process.env['PATH'], dirname(serverBinary())].join(delimiter);
-  const options = { cwd: '/', env: { PATH, ...env }, timeout: 20_000 };
-  const { stdout, stderr } = await promisify(execFile)(
-    'bash',
-    ['--norc', '-c', [fallback, ...lines].join('\n')],
-    options,
-  );
-  return stdout + stderr;
-}
 
 it.each<[string, () => string[], Record<string, string>, Record<string, string>]>([
   [

@@ -1,4 +1,5 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { hasDiskError } from './disk-errors.ts';
 import {
   byAddress,
   masterOf,
@@ -14,8 +15,8 @@ export interface MemberRow {
   readonly role: 'master' | 'replica' | 'sentinel';
   readonly address: NodeAddress;
   readonly version: string | undefined;
-  /** `ok`, or why the server cannot be queried. */
-  readonly state: 'ok' | 'down' | 'loading' | Exclude<ConnectionFailure['reason'], 'unreachable'>;
+  /** `ok`, or why the server does not work. */
+  readonly state: 'ok' | 'down' | 'loading' | 'misconf' | Exclude<ConnectionFailure['reason'], 'unreachable'>;
 }
 
 /** The sentinels' master, the other nodes and the sentinels. */
@@ -29,13 +30,17 @@ export function membersOf(snapshot: Snapshot): MemberRow[] {
   ];
 }
 
-function toMemberRow(
-  { address, info, failure }: NodeSnapshot | SentinelSnapshot,
-  role: MemberRow['role'],
-): MemberRow {
+function toMemberRow(server: NodeSnapshot | SentinelSnapshot, role: MemberRow['role']): MemberRow {
+  const { address, info } = server;
   const version = info.get('valkey_version') ?? info.get('redis_version');
-  const reason = failure?.reason ?? (info.get('loading') === '1' ? 'loading' : 'ok');
-  return { role, address, version, state: reason === 'unreachable' ? 'down' : reason };
+  return { role, address, version, state: stateOf(server) };
+}
+
+function stateOf(server: NodeSnapshot | SentinelSnapshot): MemberRow['state'] {
+  const { info, failure } = server;
+  if (failure) return failure.reason === 'unreachable' ? 'down' : failure.reason;
+  if (info.get('loading') === '1') return 'loading';
+  return server.kind === 'node' && hasDiskError(server) ? 'misconf' : 'ok';
 }
 
 export function memberJson({ address, ...rest }: MemberRow): object {

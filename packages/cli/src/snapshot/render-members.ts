@@ -8,6 +8,7 @@ const stateLabels: Readonly<Partial<Record<MemberRow['state'], string>>> = {
   silent: 'timed out',
   busy: 'busy running a script',
   full: 'maxclients reached',
+  misconf: 'cannot write to disk',
   refused: 'credentials refused',
   protected: 'protected mode',
   certificate: 'certificate rejected',

@@ -7,15 +7,10 @@ import { isMasterOutdated } from '../../snapshot/replication-history.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
 import { howToKeep, outdatedMasterAdvice } from '../recovery/outdated-master.ts';
 import { linkDownMs, replicasByRecency } from '../recovery/newest-data.ts';
+import { checkMasterDisk, checkReplicaDisks } from '../disk-errors.ts';
 import { fromMaster } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
-import {
-  masterOf,
-  type NodeSnapshot,
-  replicasOf,
-  type Snapshot,
-  usedMemory,
-} from '../../snapshot/snapshot.ts';
+import { masterOf, type NodeSnapshot, type Snapshot, usedMemory } from '../../snapshot/snapshot.ts';
 
 const nearlyFull = 0.9;
 /** `INFO` rounds both the uptime and the time since a link went down to seconds. */
@@ -30,12 +25,18 @@ export const refusesWrites: Rule = {
   check(snapshot) {
     const master = masterOf(snapshot);
     const unavailable = master ? checkAvailability(master, snapshot) : [];
-    const checks = [checkPause, checkMemory, checkDisk, checkReplicas];
+    const checks = [checkPause, checkMemory, checkMasterDisk, checkReplicas];
     const rejections = master?.role === 'master' ? checks.flatMap((check) => check(master, snapshot)) : [];
-    const failingReplicas = replicasOf(snapshot).filter(rejectsPingWithMisconf).map(replicaDiskError);
-    return [...(unavailable.length > 0 ? unavailable : rejections), ...failingReplicas];
+    const found = unavailable.length > 0 ? unavailable : rejections;
+    // The end of an outage would crash these replicas, and the report of an outage shows only problems.
+    return [...checkReplicaDisks(snapshot, isOutage(found, snapshot) ? 'problem' : 'warning'), ...found];
   },
 };
+
+function isOutage(aboutMaster: readonly Finding[], snapshot: Snapshot): boolean {
+  const mayWork = ['healthy', 'unknown'].includes(masterState(snapshot));
+  return !mayWork || aboutMaster.some(({ severity }) => severity === 'problem');
+}
 
 function problem({ address }: NodeSnapshot, state: string, why: string, todo: Advice | string): Finding {
   const about = [formatAddress(address)];
@@ -120,40 +121,6 @@ export function canEvict({ info }: NodeSnapshot): boolean {
   if (!policy.startsWith('volatile-')) return policy !== 'noeviction';
   const databases = [...info].filter(([field]) => /^db\d+$/.test(field));
   return databases.some(([, value]) => (toNumber(parseFields(value).get('expires')) ?? 0) > 0);
-}
-
-const diskHint = 'The server log shows the cause, usually a full disk or a read-only directory.';
-
-function checkDisk(master: NodeSnapshot): Finding[] {
-  const { info, config } = master;
-  const why =
-    'Until the disk error is fixed, the master rejects every write, and the sentinels treat it as down.';
-  if (info.get('aof_enabled') === '1' && info.get('aof_last_write_status') === 'err') {
-    const todo = `Fix the disk error. ${diskHint} The server retries every second.`;
-    return [problem(master, 'cannot write its append-only file (MISCONF)', why, todo)];
-  }
-  const stopsOnError = config.get('stop-writes-on-bgsave-error') === 'yes' && Boolean(config.get('save'));
-  const hasFailed = stopsOnError && info.get('rdb_last_bgsave_status') === 'err';
-  if (!hasFailed && !rejectsPingWithMisconf(master)) return [];
-  const todo = {
-    text: `Fix the disk error, then save a snapshot. ${diskHint}`,
-    commands: runAt([master], ['BGSAVE']),
-  };
-  return [problem(master, 'cannot save its RDB snapshot (MISCONF)', why, todo)];
-}
-
-function rejectsPingWithMisconf({ pingError }: NodeSnapshot): boolean {
-  return pingError === 'MISCONF';
-}
-
-function replicaDiskError({ address }: NodeSnapshot): Finding {
-  return {
-    severity: 'warning',
-    what: `Replica ${formatAddress(address)} cannot write to its disk (MISCONF).`,
-    why: 'It rejects PING, so the sentinels treat it as down and do not promote it.',
-    todo: `Fix the disk error, then run BGSAVE on the replica. ${diskHint}`,
-    about: [formatAddress(address)],
-  };
 }
 
 function checkReplicas(master: NodeSnapshot, snapshot: Snapshot): Finding[] {
