@@ -41,6 +41,7 @@ function withBacklog(limitMb: number, dataMb: number, policy = 'noeviction'): Pa
     used_memory: (dataMb + 32) * mb,
     mem_replication_backlog: 32 * mb,
     maxmemory_policy: policy,
+    db0: 'keys=9,expires=0,avg_ttl=0',
   };
   const limits = config({ maxmemory: limitMb * mb, 'repl-backlog-size': 64 * mb });
   return {
@@ -445,6 +446,15 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
       },
     }),
     [],
+  ],
+  [
+    'a full cache has no key left',
+    nodes({
+      '10.0.0.1': {
+        info: info('10.0.0.1', { ...memory, used_memory: 1_100_000, maxmemory_policy: 'allkeys-lru' }),
+      },
+    }),
+    ['problem refuses-writes'],
   ],
   [
     'a full cache has nothing that expires',

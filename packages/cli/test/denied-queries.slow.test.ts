@@ -1,4 +1,4 @@
-import { eventually, type InstanceFields, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
+import { type InstanceFields, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { expect, it, vi } from 'vitest';
 import { Feed } from '../src/commands/watch/feed.ts';
 import { assertNoLeaks, longTimeoutFlag } from './doctor-support.ts';
@@ -142,12 +142,11 @@ it('watch --once fails if only the sentinels reach the master', async () => {
   expect([code, stdout]).toEqual([1, expect.stringContaining('It is unknown whether writes work')]);
 });
 
-it('watch --once succeeds without INFO if the master is verified late', async () => {
+it('watch --once fails without INFO, as repair does', async () => {
   await using fakes = await startFakes();
   fakes.master.reply('info', denied);
-  using ready = timeOutAfter((feed) => eventually(() => feed.topology.verified));
-  expect(await fakes.run('watch --once')).toMatchObject({ code: 0 });
-  expect(ready).toHaveBeenCalledOnce();
+  const { code, stdout } = await fakes.run('watch --once');
+  expect([code, stdout]).toEqual([1, expect.stringContaining('It is unknown whether writes work')]);
 });
 
 it('watch --once succeeds if only the health check finds the master', async () => {

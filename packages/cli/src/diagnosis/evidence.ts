@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { pauseOf } from '../temporary-settings/pause/state.ts';
 import { isOnline, isReplicating } from '../servers/replica-rows.ts';
-import type { Row } from '../servers/replies.ts';
+import { type Row, toNumber } from '../servers/replies.ts';
 import { list, plural } from '../terminal/format.ts';
 import { isFailingOver, masterState } from '../snapshot/master-state.ts';
 import { unlistedReplicaHint } from './sentinel-reset.ts';
@@ -103,6 +103,18 @@ export const listedReplica: Evidence = evidence(
 export const onlineReplica: Evidence = evidence('the master lists no replica as online', (snapshot) =>
   (masterOf(snapshot)?.replicas ?? []).some(isOnline),
 );
+
+/** `INFO` shows that `min-replicas-to-write` is set, but not its value. It is taken as met only if no replica is missing. */
+export const replicaMinimum: Evidence = (snapshot) => {
+  const master = masterOf(snapshot);
+  const inSync = toNumber(master?.info.get('min_slaves_good_slaves'));
+  if (inSync === undefined || master?.config.has('min-replicas-to-write')) return undefined;
+  const counted = monitoringSentinels(snapshot).map((one) => toNumber(one.master.get('num-slaves')) ?? 0);
+  const known = Math.max(replicasOf(snapshot).length, ...counted);
+  return inSync < known
+    ? `the master has ${inSync} of ${known} replicas in sync, and its min-replicas-to-write cannot be read`
+    : undefined;
+};
 
 /** Operators stop a node once `replica-link` passes, so the state of one replica is not enough. */
 export const everyLink: Evidence = (snapshot) => {

@@ -31,6 +31,21 @@ it.each<[string, Partial<Snapshot>, boolean | undefined, RegExp]>([
     /0 replicas in sync/,
   ],
   [
+    'a missing replica, with CONFIG denied',
+    master({ info: info('10.0.0.1', { min_slaves_good_slaves: 1 }), config: row({}) }),
+    undefined,
+    /^It is unknown .* 1 of 2 replicas/,
+  ],
+  [
+    'a missing replica that the sentinels do not list, with CONFIG denied',
+    {
+      ...settings({ 'num-slaves': 3 }),
+      ...master({ info: info('10.0.0.1', { min_slaves_good_slaves: 2 }), config: row({}) }),
+    },
+    undefined,
+    /^It is unknown .* 2 of 3 replicas/,
+  ],
+  [
     'enough replicas in sync',
     master({ info: info('10.0.0.1', { min_slaves_good_slaves: 1 }), config: config({}) }),
     true,

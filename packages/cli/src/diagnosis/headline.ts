@@ -3,6 +3,7 @@ import { formatPause, pauseOf } from '../temporary-settings/pause/state.ts';
 import { credentialsHint } from '../snapshot/connection-failure.ts';
 import { failureReason, sentence } from '../terminal/format.ts';
 import { isFailingOver, masterState } from '../snapshot/master-state.ts';
+import { replicaMinimum } from './evidence.ts';
 import { whyReplicasAreMissing } from './missing-replicas.ts';
 import { nodeDown } from './rules/node-down.ts';
 import { refusesWrites } from './rules/refuses-writes.ts';
@@ -51,7 +52,11 @@ function writeStatus(snapshot: Snapshot): Headline {
     return { text: `${impact} ${outage.what} ${next}`, writable: false, outage, causes };
   }
   if (state !== 'healthy' || master.info.size === 0) return unknownStatus(whyUnknown(master));
-  return { text: `Master ${address} accepts writes.${failoverNote(snapshot)}`, writable: true, outage };
+  const unproven = replicaMinimum(snapshot);
+  const note = failoverNote(snapshot);
+  if (unproven)
+    return unknownStatus(`${sentence(unproven)} Allow CONFIG GET, or bring the replicas back.${note}`);
+  return { text: `Master ${address} accepts writes.${note}`, writable: true, outage };
 }
 
 function failoverNote(snapshot: Snapshot): string {

@@ -1,14 +1,27 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
+import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { assertNoLeaks } from '../doctor-support.ts';
 import { paste } from './paste.ts';
-import { type Nodes, runOn, slowSentinels } from './support.ts';
+import { type Nodes, runOn, slowSentinels, unwrapped } from './support.ts';
 
 assertNoLeaks();
 
 const write = (master: ClusterNode): Promise<unknown> => master.command('SET', 'key', 'value');
+
+/** What the doctor and `watch` say about writes, and the exit codes of the commands that check them. */
+async function answers(cluster: Cluster): Promise<object> {
+  const doctor = await runOn(cluster, 'doctor', '--json', '--rule', 'refuses-writes');
+  const watch = await runOn(cluster, 'watch', '--once', '--json');
+  const repair = await runOn(cluster, 'repair', '--yes');
+  return {
+    writable: [doctor, watch].map(({ stdout }) => (JSON.parse(stdout) as { writable: unknown }).writable),
+    exitCodes: [doctor, watch, repair].map(({ exitCode }) => exitCode),
+  };
+}
+
+const acceptsWrites = { writable: [true, true], exitCodes: [0, 0, 0] };
 
 /** Puts a folder in the place of the node's snapshot, and returns its path. */
 async function failSnapshot(node: ClusterNode): Promise<string> {
@@ -40,4 +53,37 @@ it('no replica crashes when writes resume after every snapshot has failed', asyn
   for (const replica of replicas)
     await eventually(async () => expect(await replica.command('GET', 'key')).toBe('afterwards'));
   expect(stdout.match(/^ {2}(master|replica) .* cannot write to disk$/gm)).toHaveLength(3);
+});
+
+it('a cache whose backlog has displaced every key is in an outage', async () => {
+  const nodeConfig = { 'maxmemory-policy': 'allkeys-lru', 'repl-backlog-size': '64mb' };
+  await using cluster = await startCluster({ ...slowSentinels, nodeConfig });
+  const [master] = cluster.nodes as Nodes;
+  for (let i = 0; i < 20; i++) await master.command('SET', 'key', 'x'.repeat(2 ** 20));
+  await master.command('WAIT', 2, 0);
+  await master.command('CONFIG', 'SET', 'maxmemory', '16mb');
+  await expect(write(master)).rejects.toThrow('OOM');
+  expect(await answers(cluster)).toEqual({ writable: [false, false], exitCodes: [1, 1, 1] });
+
+  expect(unwrapped(await runOn(cluster, 'doctor'))).toMatch(/no key to evict.* or lower repl-backlog-size\./);
+  await master.command('CONFIG', 'SET', 'repl-backlog-size', '1mb');
+  await eventually(() => write(master));
+  expect(await answers(cluster)).toEqual(acceptsWrites);
+});
+
+it('if a replica is down and CONFIG is denied, it is unknown whether writes work', async () => {
+  await using cluster = await startCluster({
+    ...slowSentinels,
+    nodeConfig: { 'min-replicas-to-write': '2' },
+  });
+  const [master, replica] = cluster.nodes as Nodes;
+  await master.command('ACL', 'SETUSER', 'default', '-config');
+  await cluster.kill(replica);
+  await eventually(() => expect(write(master)).rejects.toThrow('NOREPLICAS'));
+  expect(await answers(cluster)).toEqual({ writable: [null, null], exitCodes: [1, 1, 1] });
+
+  expect(unwrapped(await runOn(cluster, 'doctor'))).toContain('or bring the replicas back.');
+  await cluster.restart(replica);
+  await eventually(() => write(master));
+  expect(await answers(cluster)).toEqual(acceptsWrites);
 });

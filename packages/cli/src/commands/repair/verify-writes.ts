@@ -1,9 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatAddress } from '@switchmaster/core';
 import { headlineOf } from '../../diagnosis/headline.ts';
-import { toNumber } from '../../servers/replies.ts';
 import { unsynchronizedReplicas } from '../../servers/replica-rows.ts';
-import { masterOf, replicasOf, type Snapshot } from '../../snapshot/snapshot.ts';
+import { masterOf, type Snapshot } from '../../snapshot/snapshot.ts';
 import { list } from '../../terminal/format.ts';
 import type { Output } from '../../terminal/output.ts';
 
@@ -39,23 +37,13 @@ export async function verifyWrites(
 /** Decides from the master's state, as the doctor does. A test write would need permissions that `repair` does not have. */
 export function writeFailure(snapshot: Snapshot): string | undefined {
   const { writable, text } = headlineOf(snapshot);
-  return writable === true ? unknownMinimum(snapshot) : `${text} Run "switchmaster doctor" for details.`;
-}
-
-/** `INFO` shows that `min-replicas-to-write` is set, but not its value. It is taken as met only if no replica is missing. */
-function unknownMinimum(snapshot: Snapshot): string | undefined {
-  const master = masterOf(snapshot);
-  const inSync = toNumber(master?.info.get('min_slaves_good_slaves'));
-  const known = replicasOf(snapshot).length;
-  if (!master || master.config.has('min-replicas-to-write') || inSync === undefined || inSync >= known)
-    return undefined;
-  return `It is unknown whether writes work. Master ${formatAddress(master.address)} has ${inSync} of ${known} replicas in sync, and its min-replicas-to-write cannot be read. Allow CONFIG GET, or bring the replicas back.`;
+  return writable === true ? undefined : `${text} Run "switchmaster doctor" for details.`;
 }
 
 /** The replicas whose full synchronization may let writes resume. */
 function awaitedReplicas(snapshot: Snapshot): string[] {
-  const { writable, outage } = headlineOf(snapshot);
+  const { outage } = headlineOf(snapshot);
   const master = masterOf(snapshot);
-  const mayLackReplicas = writable === true || outage?.lacksReplicas === true;
+  const mayLackReplicas = outage === undefined || outage.lacksReplicas === true;
   return master && mayLackReplicas ? unsynchronizedReplicas(master.info) : [];
 }

@@ -3,12 +3,12 @@ import { parseFields, toNumber } from '../../servers/replies.ts';
 import { type Advice, runAt } from '../advice.ts';
 import { bytes, count, duration } from '../../terminal/format.ts';
 import { masterState } from '../../snapshot/master-state.ts';
-import { isMasterOutdated } from '../../snapshot/replication-history.ts';
+import { isMasterOutdated, keyCount } from '../../snapshot/replication-history.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
 import { howToKeep, outdatedMasterAdvice } from '../recovery/outdated-master.ts';
 import { linkDownMs, replicasByRecency } from '../recovery/newest-data.ts';
 import { checkMasterDisk, checkReplicaDisks } from '../disk-errors.ts';
-import { fromMaster } from '../evidence.ts';
+import { fromMaster, replicaMinimum } from '../evidence.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { masterOf, type NodeSnapshot, type Snapshot, usedMemory } from '../../snapshot/snapshot.ts';
 
@@ -20,7 +20,7 @@ export const refusesWrites: Rule = {
   name: 'refuses-writes',
   summary:
     'A master that rejects or blocks writes, or soon will: out of memory, disk errors, too few replicas, paused, busy or loading.',
-  evidence: [fromMaster('INFO')],
+  evidence: [fromMaster('INFO'), replicaMinimum],
   blocksSwitchover: false,
   check(snapshot) {
     const master = masterOf(snapshot);
@@ -106,21 +106,28 @@ function checkMemory(master: NodeSnapshot): Finding[] {
   const limit = toNumber(info.get('maxmemory')) ?? 0;
   const used = usedMemory(master);
   if (limit === 0 || used < nearlyFull * limit || canEvict(master)) return [];
-  const finding = problem(
-    master,
-    `uses ${bytes(used)} of its maxmemory of ${bytes(limit)}, and cannot evict keys (maxmemory-policy ${info.get('maxmemory_policy')})`,
-    'Above the limit, it rejects every write that needs memory (OOM).',
-    'Raise the limit on every node with CONFIG SET maxmemory and CONFIG REWRITE, lower repl-backlog-size, or delete keys. If all data is a cache, set maxmemory-policy to allkeys-lru instead.',
-  );
+  const usage = `uses ${bytes(used)} of its maxmemory of ${bytes(limit)}`;
+  const why = 'Above the limit, it rejects every write that needs memory (OOM).';
+  const raise = 'Raise the limit on every node with CONFIG SET maxmemory and CONFIG REWRITE';
+  const finding =
+    keyCount(master) === 0
+      ? problem(master, `${usage}, and has no key to evict`, why, `${raise}, or lower repl-backlog-size.`)
+      : problem(
+          master,
+          `${usage}, and cannot evict keys (maxmemory-policy ${info.get('maxmemory_policy')})`,
+          why,
+          `${raise}, lower repl-backlog-size, or delete keys. If all data is a cache, set maxmemory-policy to allkeys-lru instead.`,
+        );
   return [{ ...finding, severity: used > limit ? 'problem' : 'warning' }];
 }
 
-/** The `volatile-*` policies evict only keys that have a TTL. */
+/** Whether the node has a key that its policy may evict. The `volatile-*` policies evict only keys that have a TTL. */
 export function canEvict({ info }: NodeSnapshot): boolean {
   const policy = info.get('maxmemory_policy') ?? '';
-  if (!policy.startsWith('volatile-')) return policy !== 'noeviction';
+  if (policy === 'noeviction') return false;
+  const evictable = policy.startsWith('volatile-') ? 'expires' : 'keys';
   const databases = [...info].filter(([field]) => /^db\d+$/.test(field));
-  return databases.some(([, value]) => (toNumber(parseFields(value).get('expires')) ?? 0) > 0);
+  return databases.some(([, value]) => (toNumber(parseFields(value).get(evictable)) ?? 0) > 0);
 }
 
 function checkReplicas(master: NodeSnapshot, snapshot: Snapshot): Finding[] {
