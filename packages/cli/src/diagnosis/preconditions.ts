@@ -3,8 +3,7 @@ import type { Precondition } from './advice.ts';
 import { isFailingOver, masterState } from '../snapshot/master-state.ts';
 import { stuckLeaderFirst } from './recovery/stuck-leader.ts';
 import { isMasterOutdated } from '../snapshot/replication-history.ts';
-import { isQueryable, monitoringSentinels, type NodeSnapshot } from '../snapshot/snapshot.ts';
-import { isDetached } from '../snapshot/upstream.ts';
+import { monitoringSentinels } from '../snapshot/snapshot.ts';
 
 /** The precondition of most advice: a change during an outage may prolong it. */
 export const masterIsHealthy: Precondition = (snapshot) => {
@@ -27,18 +26,3 @@ export const sentinelsAgree: Precondition = (snapshot) => {
         'Wait until all sentinels report the same master, then run the doctor again.')
     : undefined;
 };
-
-/**
- * The precondition of `SENTINEL RESET`, after which a sentinel knows only the replicas that the master lists. It never
- * demotes or reconfigures any other node, such as an old master that restarts later.
- */
-export function otherNodesAreUp(removed: readonly NodeSnapshot[]): Precondition {
-  return (snapshot) => {
-    const others = snapshot.nodes.filter((node) => !removed.includes(node));
-    const step = !others.every(isQueryable)
-      ? 'bring back the other nodes that are down'
-      : others.some((node) => isDetached(snapshot, node)) && 'connect the other nodes to the master';
-    if (!step) return undefined;
-    return stuckLeaderFirst(snapshot) ?? `First ${step}, or the sentinels would forget them too.`;
-  };
-}

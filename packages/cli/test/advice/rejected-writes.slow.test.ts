@@ -87,3 +87,25 @@ it('if a replica is down and CONFIG is denied, it is unknown whether writes work
   await eventually(() => write(master));
   expect(await answers(cluster)).toEqual(acceptsWrites);
 });
+
+it('a stopped replica is restarted, although the other one has no link', async () => {
+  await using cluster = await startCluster({
+    ...slowSentinels,
+    nodeConfig: { 'min-replicas-to-write': '1' },
+  });
+  const [master, unlinked, stopped] = cluster.nodes as Nodes;
+  await unlinked.command('CONFIG', 'SET', 'masterauth', 'wrong');
+  await unlinked.command('CLIENT', 'KILL', 'TYPE', 'master');
+  await cluster.kill(stopped);
+  await eventually(() => expect(write(master)).rejects.toThrow('NOREPLICAS'));
+  const report = await eventually(async () => {
+    const text = unwrapped(await runOn(cluster, 'doctor'));
+    expect(text).toContain(`Replica ${stopped.address} is down`);
+    return text;
+  });
+  expect(report).toMatch(/node-down [^✗]* do Restart it/);
+  expect(report).not.toMatch(/redis-cli [^✗]* SENTINEL RESET/);
+
+  await cluster.restart(stopped);
+  expect(await eventually(() => write(master))).toBe('OK');
+});

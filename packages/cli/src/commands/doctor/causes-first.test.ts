@@ -2,9 +2,10 @@ import { expect, it } from 'vitest';
 import { unreachable } from '../../../test/broken-snapshots.ts';
 import { config, healthySnapshot, info, nodes, replicaRow, row } from '../../../test/healthy-snapshot.ts';
 import { aContext } from '../../../test/program.ts';
+import { renderAdvice } from '../../diagnosis/advice.ts';
 import { headlineOf } from '../../diagnosis/headline.ts';
-import { otherNodesAreUp } from '../../diagnosis/preconditions.ts';
 import { runRules } from '../../diagnosis/run-rules.ts';
+import { resetSentinels } from '../../diagnosis/sentinel-reset.ts';
 import type { NodeSnapshot, Snapshot } from '../../snapshot/snapshot.ts';
 import { createOutput } from '../../terminal/output.ts';
 import { withCausesFirst } from './causes-first.ts';
@@ -79,7 +80,15 @@ it.each<[string, Partial<NodeSnapshot>, boolean]>([
   ['is a master', { role: 'master', replicates: undefined }, false],
 ])('SENTINEL RESET is advised only if no node is lost by it: another replica %s', (_, replica, isAdvised) => {
   const snapshot = healthySnapshot(nodes({ '10.0.0.3': replica }));
-  expect(otherNodesAreUp([])(snapshot) === undefined).toBe(isAdvised);
+  const { todo, commands } = renderAdvice(resetSentinels('Restart it.', snapshot), snapshot, () => undefined);
+  expect(commands.length > 0).toBe(isAdvised);
+  expect(todo).toMatch(/^Restart it\./);
+});
+
+it('a restart is not advised while the master does not work', () => {
+  const snapshot = healthySnapshot(nodes({ '10.0.0.1': { role: 'replica' }, '10.0.0.3': unlinked }));
+  const { todo } = renderAdvice(resetSentinels('Restart it.', snapshot), snapshot, () => undefined);
+  expect(todo).toMatch(/^Do not change this during the outage/);
 });
 
 it.each([true, false])('shows a warning in an outage only if its rule is named: %s', (areRulesNamed) => {
