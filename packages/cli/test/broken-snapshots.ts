@@ -13,6 +13,7 @@ import {
   row,
   sentinels,
   settings,
+  users,
   withSecondAddress,
 } from './healthy-snapshot.ts';
 import { superseded } from './stuck-snapshots.ts';
@@ -504,25 +505,25 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
   ],
   [
     "only the master has a client's ACL user",
-    nodes({ '10.0.0.2': { users: row({ default: 'a' }) } }),
+    nodes({ '10.0.0.2': { users: users(null) } }),
     ['problem client-users'],
   ],
   [
     "a client's ACL user has other permissions on a replica",
-    nodes({ '10.0.0.2': { users: row({ default: 'a', app: 'c' }) } }),
+    nodes({ '10.0.0.2': { users: users({ permissions: new Set(['+get']) }) } }),
     ['warning client-users'],
   ],
   [
     'another version describes the same ACL user differently',
     nodes({
       '10.0.0.2': {
-        users: row({ default: 'c', app: 'd' }),
+        users: users({ permissions: new Set(['+get']) }),
         info: info('10.0.0.2', { redis_version: '7.2.4' }),
       },
     }),
     ['note mixed-versions'],
   ],
-  ['ACL GETUSER is denied', nodes({ '10.0.0.2': { users: row({}) } }), []],
+  ['ACL GETUSER is denied', nodes({ '10.0.0.2': { users: new Map() } }), []],
   [
     'a setting differs on the master',
     nodes({ '10.0.0.1': { config: config({ 'notify-keyspace-events': 'Ex' }) } }),

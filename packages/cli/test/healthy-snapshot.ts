@@ -1,4 +1,4 @@
-import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/snapshot/snapshot.ts';
+import type { AclUser, NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/snapshot/snapshot.ts';
 import { parseInfo, type Row } from '../src/servers/replies.ts';
 
 const hosts = { master: '10.0.0.1', replicas: ['10.0.0.2', '10.0.0.3'] };
@@ -14,6 +14,12 @@ export function infoRow(fields: Readonly<Record<string, string | number>>): Row 
       .map(([field, value]) => `${field}:${value}\r\n`)
       .join(''),
   );
+}
+
+/** The users `default` and `app`, with changes to `app`. `null` leaves it out. */
+export function users(app: Partial<AclUser> | null): NodeSnapshot['users'] {
+  const user = { isEnabled: true, passwords: new Set(['2bb80d']), permissions: new Set(['+@all', '~*']) };
+  return new Map([['default', user], ...(app ? [['app', { ...user, ...app }] as const] : [])]);
 }
 
 /** A healthy node. */
@@ -51,8 +57,7 @@ export function aNode(host: string, more: Partial<NodeSnapshot> = {}): NodeSnaps
     renamed: [],
     sentinelUsers: ['default'],
     clientUsers: ['default', 'app'],
-    users: row({ default: 'a', app: 'b' }),
-    logins: new Map(['default', 'app'].map((user) => [user, { kind: 'password', hashes: new Set([user]) }])),
+    users: users({}),
     pingError: undefined,
     writesPaused: false,
     ...more,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { applyFix } from '../src/commands/repair/apply.ts';
 import { runRules } from '../src/diagnosis/run-rules.ts';
 import { brokenSnapshots } from './broken-snapshots.ts';
-import { healthySnapshot, nodes, row } from './healthy-snapshot.ts';
+import { healthySnapshot, nodes } from './healthy-snapshot.ts';
 
 const name = `it's`;
 
@@ -21,8 +21,9 @@ test("the master's name is quoted in every command that a finding shows", () => 
 });
 
 test("a user's name is quoted", () => {
+  const user = { isEnabled: true, passwords: 'nopass', permissions: new Set<string>() } as const;
   const snapshot = healthySnapshot(
-    nodes({ '10.0.0.1': { clientUsers: [name], users: row({ [name]: 'a' }) } }),
+    nodes({ '10.0.0.1': { clientUsers: [name], users: new Map([[name, user]]) } }),
   );
   expect(runRules(snapshot).map(({ todo }) => todo)).toEqual([
     expect.stringContaining(`ACL SETUSER "it's" reset`),

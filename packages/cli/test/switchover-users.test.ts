@@ -59,6 +59,7 @@ it.each<[string, Rules, string]>([
     "lacks one of the master's passwords",
   ],
   ['the user is disabled on the candidate', [old, `${old} off`, old], 'is disabled'],
+  ['the user is disabled everywhere', ['off', 'off', 'off'], 'is disabled'],
   ['the user is missing on the candidate', [old, null, old], 'does not exist'],
 ])('a switchover is refused if %s', async (_, rules, what) => {
   const { exitCode, stdout } = await dryRun(rules, '--json');
@@ -74,7 +75,6 @@ it.each<[string, Rules]>([
   ['the users are the same', [old, old, old]],
   ['every node has both passwords', [both, '>new-secret >old-secret', both]],
   ['every node has nopass', ['nopass', 'nopass', 'nopass']],
-  ['the user is disabled everywhere', ['off', 'off', 'off']],
 ])('a switchover is allowed if %s', async (_, rules) => {
   const result = await dryRun(rules);
   expect(warningsOf(result)).toEqual([]);

@@ -121,7 +121,7 @@ describe('a fault that the doctor cannot see', () => {
     ...{
       ...withoutInfo,
       config: row({}),
-      users: row({}),
+      users: new Map(),
       clientUsers: [],
       renamed: [],
       missingPermissions: [],

@@ -53,7 +53,7 @@ async function queryNodes(members: readonly Member[], readClients: ReadClients):
   const nodes = await Promise.all(members.map((member) => queryNode(member, readClients)));
   const names = [...new Set(nodes.flatMap(({ clientUsers }) => clientUsers))];
   const users = await Promise.all(members.map((member) => queryUsers(member, names)));
-  return nodes.map((node, i) => ({ ...node, ...users[i] }));
+  return nodes.map((node, i) => ({ ...node, users: users[i] ?? node.users }));
 }
 
 const maxUnmonitored = 32;

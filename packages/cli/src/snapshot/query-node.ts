@@ -6,6 +6,7 @@ import { type ClientList, emptyClientList } from './client-list.ts';
 import { certificateOf, QueryRunner } from './query-runner.ts';
 import { missingPermissionsAtNode } from './missing-permissions.ts';
 import type { NodeSnapshot } from './snapshot.ts';
+import { parseUser } from './users.ts';
 
 const parameters = [
   'aclfile',
@@ -68,9 +69,9 @@ export async function queryNode(
     missingPermissions,
     renamed: parseRenamed(commandInfo ?? null),
     sentinelUsers: clients.sentinelUsers,
-    clientUsers: clients.users,
+    // A connection has the default user until it logs in, even if that user is disabled.
+    clientUsers: parseUser(defaultUser ?? null)?.isEnabled === false ? clients.loggedInUsers : clients.users,
     users: new Map(),
-    logins: new Map(),
     pingError: ping instanceof ReplyError ? ping.code : undefined,
     writesPaused: areWritesPaused(fields, clients),
   };

@@ -75,11 +75,14 @@ export interface SentinelSnapshot extends ServerSnapshot {
   readonly quorumError: string | undefined;
 }
 
-/** What a node requires of a client that logs in as an ACL user. The hashes must never be printed. */
-export type Login =
-  | { readonly kind: 'disabled' }
-  | { readonly kind: 'nopass' }
-  | { readonly kind: 'password'; readonly hashes: ReadonlySet<string> };
+/** A node's entry for an ACL user. */
+export interface AclUser {
+  readonly isEnabled: boolean;
+  /** The hashes must never be printed. */
+  readonly passwords: 'nopass' | ReadonlySet<string>;
+  /** The rules for commands, keys and channels, in the syntax of `ACL SETUSER`. */
+  readonly permissions: ReadonlySet<string>;
+}
 
 export interface NodeSnapshot extends ServerSnapshot {
   readonly kind: 'node';
@@ -98,10 +101,8 @@ export interface NodeSnapshot extends ServerSnapshot {
   readonly sentinelUsers: readonly string[];
   /** The ACL users of connected clients. */
   readonly clientUsers: readonly string[];
-  /** A fingerprint of this node's ACL entry for each user that is connected to any node. */
-  readonly users: Row;
-  /** How each of those users can log in. */
-  readonly logins: ReadonlyMap<string, Login>;
+  /** This node's entry for each user that is connected to any node. */
+  readonly users: ReadonlyMap<string, AclUser>;
   /** The error code in its reply to `PING`, such as `MISCONF`. */
   readonly pingError: string | undefined;
   /** Whether `CLIENT PAUSE` blocks writes. */

@@ -1,48 +1,51 @@
-import { createHash } from 'node:crypto';
 import type { Reply } from '@switchmaster/core/internal/cli';
 import type { Member } from '../servers/member.ts';
 import { toStrings } from '../servers/replies.ts';
 import { QueryRunner } from './query-runner.ts';
-import type { Login, NodeSnapshot } from './snapshot.ts';
+import type { AclUser } from './snapshot.ts';
 
 /** Reads those users that the node knows. The result is empty if `ACL GETUSER` is denied. */
-export async function queryUsers(
-  member: Member,
-  names: readonly string[],
-): Promise<Pick<NodeSnapshot, 'users' | 'logins'>> {
+export async function queryUsers(member: Member, names: readonly string[]): Promise<Map<string, AclUser>> {
   const replies = await new QueryRunner(member).run(names.map((name) => ['ACL', 'GETUSER', name] as const));
-  const known = names.flatMap((name, i) => {
-    const reply = replies[i];
-    return Array.isArray(reply) ? [{ name, reply }] : [];
-  });
+  return new Map(
+    names.flatMap((name, i) => {
+      const user = parseUser(replies[i] ?? null);
+      return user ? [[name, user] as const] : [];
+    }),
+  );
+}
+
+/** Flags that are not permissions. Only some servers list the default flag `sanitize-payload`. */
+const otherFlags = new Set(['on', 'off', 'nopass', 'sanitize-payload']);
+
+/** Parses the reply to `ACL GETUSER`. `undefined` if the user does not exist, or the command has failed. */
+export function parseUser(reply: Reply): AclUser | undefined {
+  if (!Array.isArray(reply)) return undefined;
+  const valuesOf = (field: string): string[] => toStrings(reply[reply.indexOf(field) + 1] ?? null);
+  const flags = valuesOf('flags');
   return {
-    users: new Map(known.map(({ name, reply }) => [name, fingerprint(reply)])),
-    logins: new Map(known.map(({ name, reply }) => [name, parseLogin(reply)])),
+    isEnabled: !flags.includes('off'),
+    passwords: flags.includes('nopass') ? 'nopass' : new Set(valuesOf('passwords')),
+    permissions: new Set(rulesOf(reply)).difference(otherFlags),
   };
 }
 
-function parseLogin(fields: readonly Reply[]): Login {
-  const valuesOf = (field: string): string[] => toStrings(fields[fields.indexOf(field) + 1] ?? null);
-  const flags = valuesOf('flags');
-  if (flags.includes('off')) return { kind: 'disabled' };
-  if (flags.includes('nopass')) return { kind: 'nopass' };
-  return { kind: 'password', hashes: new Set(valuesOf('passwords')) };
-}
+/** Redis 6.2 lists patterns in an array, without their prefix. */
+const prefixes: ReadonlyMap<Reply | undefined, string> = new Map([
+  ['keys', '~'],
+  ['channels', '&'],
+]);
 
-/**
- * Equivalent ACL entries get the same fingerprint. Servers list rules and passwords in any order, and some list the
- * default flag `sanitize-payload`.
- */
-export function fingerprint(reply: Reply): string {
-  const fields = Array.isArray(reply) ? reply : [reply];
-  const sorted = fields.map((field) => {
-    const values =
-      typeof field === 'string'
-        ? withoutRedundant(field.split(' '))
-        : [field].flat().map((one) => JSON.stringify(one));
-    return values.filter((value) => value !== '"sanitize-payload"').toSorted();
+/** The rules of a user or of a selector, without the passwords, in the syntax of `ACL SETUSER`. */
+function rulesOf(fields: readonly Reply[]): string[] {
+  return fields.flatMap((value, i) => {
+    const field = fields[i - 1];
+    if (i % 2 === 0 || field === 'passwords') return [];
+    if (typeof value === 'string') return withoutRedundant(value.split(' ').filter(Boolean));
+    if (!Array.isArray(value)) return [];
+    if (field === 'selectors') return value.map((selector) => `(${rulesOf([selector].flat()).join(' ')})`);
+    return toStrings(value).map((one) => `${prefixes.get(field) ?? ''}${one}`);
   });
-  return createHash('sha256').update(JSON.stringify(sorted)).digest('hex');
 }
 
 /** `+@all +get` equals `+@all`. Since Redis 7.2, redundant rules are listed too. */

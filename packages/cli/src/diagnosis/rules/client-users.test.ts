@@ -1,11 +1,51 @@
 import { expect, it } from 'vitest';
-import { healthySnapshot, info, nodes } from '../../../test/healthy-snapshot.ts';
+import { healthySnapshot, info, nodes, users } from '../../../test/healthy-snapshot.ts';
+import type { AclUser, NodeSnapshot } from '../../snapshot/snapshot.ts';
 import { clientUsers } from './client-users.ts';
 
+type User = Partial<AclUser>;
+
+const check = (onMaster: User, onReplica: User | null, replica: Partial<NodeSnapshot> = {}) =>
+  clientUsers.check(
+    healthySnapshot(
+      nodes({
+        '10.0.0.1': { users: users(onMaster) },
+        '10.0.0.2': { users: users(onReplica), ...replica },
+        '10.0.0.3': { failure: { reason: 'silent', message: 'timed out' } },
+      }),
+    ),
+  );
+
+const passwords = (...hashes: string[]): User => ({ passwords: new Set(hashes) });
+const permissions = (...rules: string[]): User => ({ permissions: new Set(rules) });
+const disabled = { isEnabled: false };
+
 it('a missing password is a problem on a replica with another version too', () => {
-  const logins = new Map([['app', { kind: 'password', hashes: new Set(['other']) }] as const]);
-  const upgraded = { logins, info: info('10.0.0.2', { redis_version: '7.2.4' }) };
-  expect(clientUsers.check(healthySnapshot(nodes({ '10.0.0.2': upgraded })))).toMatchObject([
-    { severity: 'problem', about: ['10.0.0.2:6379'] },
-  ]);
+  expect(check({}, passwords('other'), { info: info('10.0.0.2', { redis_version: '7.2.4' }) })).toMatchObject(
+    [{ severity: 'problem', about: ['10.0.0.2:6379'] }],
+  );
+});
+
+it.each<[string, User | null]>([
+  ['is missing', null],
+  ['is disabled', disabled],
+  ['lacks a password', passwords('other')],
+])('a user that %s is a problem only on a replica that can be promoted', (_, user) => {
+  const severities = [100, 0].map(
+    (priority) => check({}, user, { info: info('10.0.0.2', { slave_priority: priority }) })[0]?.severity,
+  );
+  expect(severities).toEqual(['problem', 'warning']);
+});
+
+it.each<[User, User, string]>([
+  [permissions('+@all', '-set'), permissions('+@all'), 'The master has -set, unlike 10.0.0.2:6379.'],
+  [permissions('~*'), permissions('~*', '&a', '~"b'), '10.0.0.2:6379 has &a and "~\\"b", unlike the master.'],
+  [passwords('hash'), passwords('hash', 'hash2'), '10.0.0.2:6379 has another password, unlike the master.'],
+  [passwords('hash'), { passwords: 'nopass' }, '10.0.0.2:6379 has nopass, unlike the master.'],
+  [disabled, {}, '10.0.0.2:6379 has on, unlike the master.'],
+  [disabled, disabled, 'It is disabled on the master, where only its open connections still work.'],
+])('names the difference (%#)', (onMaster, onReplica, sentence) => {
+  const found = check(onMaster, onReplica);
+  expect(found.map(({ what }) => what)).toEqual([expect.stringContaining(sentence)]);
+  expect(JSON.stringify(found)).not.toContain('hash');
 });

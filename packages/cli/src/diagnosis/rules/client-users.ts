@@ -3,13 +3,15 @@ import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
   isQueryable,
-  type Login,
   masterOf,
   type NodeSnapshot,
+  priorityOf,
   replicasOf,
+  type Snapshot,
 } from '../../snapshot/snapshot.ts';
-import { list } from '../../terminal/format.ts';
+import { list, plural } from '../../terminal/format.ts';
 import { quote } from '../../terminal/quote.ts';
+import { compareUser, type UserDifference } from '../user-differences.ts';
 
 export const clientUsers: Rule = {
   name: 'client-users',
@@ -18,21 +20,35 @@ export const clientUsers: Rule = {
   blocksSwitchover: true,
   check(snapshot) {
     const master = masterOf(snapshot);
-    if (!master) return [];
-    const replicas = replicasOf(snapshot).filter((one) => isQueryable(one) && one.users.size > 0);
-    return master.clientUsers
-      .filter((user) => master.users.has(user))
-      .flatMap((user) =>
-        [...Map.groupBy(replicas, (replica) => differenceOf(user, master, replica))].flatMap(
-          ([difference, nodes]) => (difference ? [finding(user, nodes, difference)] : []),
-        ),
-      );
+    return master?.clientUsers.flatMap((user) => checkUser(user, master, snapshot)) ?? [];
   },
 };
 
-type Difference = 'missing' | 'disabled' | 'lacks-password' | 'needs-password' | 'other';
+/** What the replicas of one finding have in common. */
+interface Fault extends UserDifference {
+  readonly user: string;
+  readonly isDisabledOnMaster: boolean;
+  readonly isPromotable: boolean;
+}
 
-const descriptions: Readonly<Record<Difference, Pick<Finding, 'severity' | 'what'>>> = {
+function checkUser(user: string, master: NodeSnapshot, snapshot: Snapshot): Finding[] {
+  const isDisabledOnMaster = master.users.get(user)?.isEnabled === false;
+  const groups = new Map<string, { fault: Fault; nodes: NodeSnapshot[] }>();
+  for (const node of replicasOf(snapshot).filter((one) => isQueryable(one) && one.users.size > 0)) {
+    const difference = compareUser(user, master, node);
+    if (!difference) continue;
+    const fault = {
+      ...difference,
+      user,
+      isDisabledOnMaster,
+      isPromotable: priorityOf(snapshot, node) !== '0',
+    };
+    groups.getOrInsert(JSON.stringify(fault), { fault, nodes: [] }).nodes.push(node);
+  }
+  return [...groups.values()].map(({ fault, nodes }) => finding(fault, addressesOf(nodes)));
+}
+
+const descriptions: Readonly<Record<Fault['kind'], Pick<Finding, 'severity' | 'what'>>> = {
   missing: { severity: 'problem', what: 'does not exist' },
   disabled: { severity: 'problem', what: 'is disabled' },
   // No server reports which of a user's passwords its clients send.
@@ -42,39 +58,37 @@ const descriptions: Readonly<Record<Difference, Pick<Finding, 'severity' | 'what
   other: { severity: 'warning', what: 'has different permissions or passwords' },
 };
 
-function differenceOf(user: string, master: NodeSnapshot, replica: NodeSnapshot): Difference | undefined {
-  if (!replica.users.has(user)) return 'missing';
-  const isDifferent = replica.users.get(user) !== master.users.get(user) && hasSameVersion(replica, master);
-  return (
-    compareLogins(master.logins.get(user), replica.logins.get(user)) ?? (isDifferent ? 'other' : undefined)
-  );
-}
-
-/** Why the replica would reject a login that the master accepts. All versions hash passwords alike. */
-function compareLogins(master: Login | undefined, replica: Login | undefined): Difference | undefined {
-  if (!master || !replica || master.kind === 'disabled' || replica.kind === 'nopass') return undefined;
-  if (replica.kind === 'disabled') return 'disabled';
-  if (master.kind === 'nopass') return 'needs-password';
-  return master.hashes.isSubsetOf(replica.hashes) ? undefined : 'lacks-password';
-}
-
-/** Different versions describe the same permissions differently. */
-function hasSameVersion(one: NodeSnapshot, other: NodeSnapshot): boolean {
-  return ['redis_version', 'valkey_version'].every((field) => one.info.get(field) === other.info.get(field));
-}
-
-function finding(user: string, nodes: readonly NodeSnapshot[], difference: Difference): Finding {
-  const { severity, what } = descriptions[difference];
-  const addresses = list(addressesOf(nodes));
-  const alternative =
-    difference === 'lacks-password'
-      ? ' If no client uses that password, remove it from the master instead.'
-      : '';
+function finding(fault: Fault, addresses: readonly string[]): Finding {
+  const { user, kind, isPromotable } = fault;
+  const { severity, what } = descriptions[kind];
+  const summary = `Clients log in to the master as '${user}', but that user ${what} at ${list(addresses)}.`;
   return {
-    severity,
-    what: `Clients log in to the master as '${user}', but that user ${what} at ${addresses}.`,
-    why: 'ACL users are not replicated. After a failover, these clients may get WRONGPASS or NOPERM.',
-    todo: `Copy the rules of "user ${user}" from ACL LIST on the master. Run ACL SETUSER ${quote(user, 'redis-cli')} reset with those rules at ${addresses}, then ACL SAVE or CONFIG REWRITE.${alternative}`,
-    about: addressesOf(nodes),
+    severity: isPromotable ? severity : 'warning',
+    what: [summary, ...details(fault, addresses)].join(' '),
+    why: isPromotable
+      ? 'ACL users are not replicated. After a failover, these clients may get WRONGPASS or NOPERM.'
+      : 'ACL users are not replicated. Sentinel never promotes a replica with priority 0, but clients that read from it may get WRONGPASS or NOPERM.',
+    todo: advice(fault),
+    about: addresses,
   };
+}
+
+function details(fault: Fault, addresses: readonly string[]): string[] {
+  const { isDisabledOnMaster, onlyOnMaster, onlyOnReplica } = fault;
+  return [
+    isDisabledOnMaster && 'It is disabled on the master, where only its open connections still work.',
+    onlyOnMaster.length > 0 && `The master has ${list(onlyOnMaster)}, unlike ${list(addresses)}.`,
+    onlyOnReplica.length > 0 &&
+      `${list(addresses)} ${plural(addresses, 'has', 'have')} ${list(onlyOnReplica)}, unlike the master.`,
+  ].filter((sentence) => sentence !== false);
+}
+
+/** After a failover, the master may be the node with the wrong rules. */
+function advice({ user, kind, isDisabledOnMaster }: Fault): string {
+  const name = quote(user, 'redis-cli');
+  if (kind === 'disabled' && isDisabledOnMaster)
+    return `If these clients still need that user, run ACL SETUSER ${name} on at every node, then ACL SAVE or CONFIG REWRITE. Otherwise, move them to another user, or stop them.`;
+  const alternative =
+    kind === 'lacks-password' ? ' If no client uses that password, remove it from the master instead.' : '';
+  return `Choose the node whose rules are right, which may be a replica, and copy the rules of "user ${user}" from its ACL LIST. Run ACL SETUSER ${name} reset with those rules at the other nodes, then ACL SAVE or CONFIG REWRITE.${alternative}`;
 }
