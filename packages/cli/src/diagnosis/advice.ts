@@ -28,8 +28,18 @@ export interface Command {
  */
 export type Precondition = (snapshot: Snapshot) => string | undefined;
 
+/** How to save the data that the rest of an advice, or the sentinels, would delete. */
+export interface Backup {
+  /** Whole sentences. */
+  readonly text: string;
+  /** Its arguments are options of redis-cli, and not a Redis command. */
+  readonly command?: Command;
+}
+
 /** What to do about a finding. */
 export interface Advice {
+  /** It comes first. It changes nothing, so neither the question nor the preconditions apply to it. */
+  readonly backup?: Backup | undefined;
   /** Whole sentences. The first one is the action: in an outage it appears in the report's first line. */
   readonly text: string;
   readonly commands: readonly Command[];
@@ -47,17 +57,31 @@ export interface RenderedAdvice extends Omit<Advice, 'text' | 'preconditions'> {
   readonly explanation: string;
   /** The text and the question, leading up to a list of the commands. */
   readonly intro: string;
-  /** The text, the question and the commands as one string. */
+  /** The backup, the text, the question and the commands as one string. */
   readonly todo: string;
 }
 
-/** Formats advice. If a precondition fails, its message replaces the advice. */
+/** Formats advice. If a precondition fails, its message replaces everything but the backup. */
 export function renderAdvice(
   advice: Advice | string,
   snapshot: Snapshot,
   defaultPrecondition: Precondition,
 ): RenderedAdvice {
   if (typeof advice === 'string') return withoutCommands(advice);
+  const { backup } = advice;
+  const rendered = renderCommands(advice, snapshot, defaultPrecondition);
+  return backup ? { ...rendered, backup, todo: `${formatBackup(backup)} ${rendered.todo}` } : rendered;
+}
+
+function formatBackup({ text, command }: Backup): string {
+  return command ? `${text} Run redis-cli ${formatSteps([command])}.` : text;
+}
+
+function renderCommands(
+  advice: Advice,
+  snapshot: Snapshot,
+  defaultPrecondition: Precondition,
+): RenderedAdvice {
   const { text, question, commands, newMaster, preconditions = [defaultPrecondition] } = advice;
   if (commands.length === 0) return withoutCommands(text);
   const blockers = preconditions.flatMap((check) => check(snapshot) ?? []);

@@ -82,7 +82,10 @@ function demotionBlocker(snapshot: Snapshot, master: NodeSnapshot): string | und
   const second = replicasOf(snapshot).find(
     (node) => node.role === 'master' && hasUnrelatedData(node, master),
   );
-  return second && `the second master ${formatAddress(second.address)} has data that the master may lack`;
+  return (
+    second &&
+    `the second master ${formatAddress(second.address)} has data that the master may lack, and that its demotion deletes. Back it up now, with the command that "switchmaster doctor" prints`
+  );
 }
 
 function priorityFix({ address, config, info }: NodeSnapshot): SettingFix[] {

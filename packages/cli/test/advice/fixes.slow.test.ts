@@ -18,6 +18,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Diagnosis } from '../../src/diagnosis/run-rules.ts';
 import { deprioritize } from '../../src/temporary-settings/encoding.ts';
 import { Operator } from './operator.ts';
+import { snapshotFile } from './support.ts';
 import { findings, assertNoLeaks, ofRule, titles } from '../doctor-support.ts';
 import { failoverTimeoutMs, OtherHosts } from '../other-hosts.ts';
 import { pollOften, cli, flagsOf, Load, type Server, setInfoPeriod } from '../switchover-support.ts';
@@ -85,9 +86,7 @@ describe('following the advice clears each finding, and a failover still works a
   });
 
   it('a snapshot failed', async () => {
-    const setting = async (name: string): Promise<string> =>
-      ((await master.command('CONFIG', 'GET', name)) as string[])[1] ?? '';
-    const file = join(await setting('dir'), await setting('dbfilename'));
+    const file = await snapshotFile(master);
     await all(cluster.nodes, 'CONFIG', 'SET', 'save', '3600 1');
     // Such a master also fails PING, so the sentinels would soon replace it.
     await set('down-after-milliseconds', 29_000);

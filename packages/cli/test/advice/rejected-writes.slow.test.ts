@@ -1,10 +1,9 @@
 import { mkdir, rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { assertNoLeaks } from '../doctor-support.ts';
 import { paste } from './paste.ts';
-import { type Nodes, runOn, slowSentinels, unwrapped } from './support.ts';
+import { type Nodes, runOn, slowSentinels, snapshotFile, unwrapped } from './support.ts';
 
 assertNoLeaks();
 
@@ -25,9 +24,7 @@ const acceptsWrites = { writable: [true, true], exitCodes: [0, 0, 0] };
 
 /** Puts a folder in the place of the node's snapshot, and returns its path. */
 async function failSnapshot(node: ClusterNode): Promise<string> {
-  const setting = async (name: string): Promise<string> =>
-    ((await node.command('CONFIG', 'GET', name)) as string[])[1] ?? '';
-  const file = join(await setting('dir'), await setting('dbfilename'));
+  const file = await snapshotFile(node);
   await rm(file, { force: true });
   await mkdir(file);
   await eventually(() => node.command('BGSAVE'));

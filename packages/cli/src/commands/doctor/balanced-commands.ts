@@ -12,5 +12,5 @@ export function withoutBalancedCommands(finding: Diagnosis, { sentinels }: Snaps
   if (!balanced) return finding;
   const repair = newMaster ? ' Run "switchmaster repair".' : '';
   const todo = `${explanation}${repair} No commands are shown, because ${formatAddress(balanced.address)} leads to several sentinels. To get them, pass each sentinel's own address with --sentinel.`;
-  return { ...finding, todo: todo.trim(), commands: [], question: undefined };
+  return { ...finding, todo: todo.trim(), intro: todo.trim(), commands: [], question: undefined };
 }

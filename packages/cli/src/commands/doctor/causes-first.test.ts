@@ -48,6 +48,17 @@ it.each<[string, string, Snapshot]>([
   expect(headlineOf(snapshot).text).toContain(findings[0]?.what);
 });
 
+it('the backup of a second master comes before the advice for another replica', () => {
+  const second = {
+    role: 'master',
+    replicates: undefined,
+    info: info('10.0.0.2', { db0: 'keys=5' }),
+  } as const;
+  const master = { info: info('10.0.0.1', { min_slaves_good_slaves: 0 }), replicas: [] };
+  const snapshot = healthySnapshot(nodes({ '10.0.0.1': master, '10.0.0.2': second, '10.0.0.3': chained }));
+  expect(headlineOf(snapshot).text).toMatch(/10.0.0.2:6379 is a master.* Back it up now/);
+});
+
 it('changes nothing while the master has enough replicas', () => {
   const snapshot = snapshotWith(chained, undefined, 1);
   expect(diagnose(snapshot)).toEqual(runRules(snapshot));

@@ -62,7 +62,7 @@ function groupSimilar(findings: readonly Diagnosis[]): Diagnosis[][] {
 function renderFindings(findings: readonly Diagnosis[], { colors, width, lines }: RenderContext): string {
   const [first] = findings;
   if (!first) return '';
-  const { rule, severity, why, todo, commands = [] } = first;
+  const { rule, severity, why, todo, intro = todo, backup, commands = [] } = first;
   const paint = colorOf(severity, colors);
   const paragraph = (label: string, text: string): string =>
     wrap(text, width - 7)
@@ -70,9 +70,15 @@ function renderFindings(findings: readonly Diagnosis[], { colors, width, lines }
       .join('\n');
   const title = `${paint(`${marks[severity]} ${severity}`)}  ${colors.dim(rule)}`;
   const body = findings.flatMap(({ what }) => wrap(what, width - 2)).map((line) => `  ${colors.bold(line)}`);
-  const summary = commands.length === 0 ? todo : (first.intro ?? todo);
-  const commandLines = lines(commands).map((line) => `       ${line}`);
-  return [title, ...body, paragraph('why', why), paragraph('do', summary), ...commandLines].join('\n');
+  const step = (label: string, text: string, toRun: readonly Command[]): string[] => [
+    paragraph(label, text),
+    ...lines(toRun).map((line) => `       ${line}`),
+  ];
+  const backupStep = backup?.command
+    ? step('do', `${backup.text} Run:`, [backup.command])
+    : backup && step('do', backup.text, []);
+  const steps = [...(backupStep ?? []), ...step(backup ? 'then' : 'do', intro, commands)];
+  return [title, ...body, paragraph('why', why), ...steps].join('\n');
 }
 
 function renderSummary(findings: readonly Diagnosis[], colors: Colors): string {

@@ -11,7 +11,13 @@ import { quote } from '../../terminal/quote.ts';
 /** The write pause of a demotion expires after this time, in case this process cannot lift it. */
 const pauseMs = 3000;
 
-/** Describes a fix in the imperative, for the plan. */
+/** A step of the plan, and the data that it deletes. */
+export function describeStep(fix: Fix): string {
+  if (fix.kind !== 'demote') return describeFix(fix);
+  return `${describeFix(fix)}. This deletes every write that only ${formatAddress(fix.at)} has. To keep them, first back it up with the command that "switchmaster doctor" prints`;
+}
+
+/** Describes a fix in the imperative. */
 export function describeFix(fix: Fix): string {
   const at = formatAddress(fix.at);
   switch (fix.kind) {

@@ -30,7 +30,7 @@ import { ReconnectingConnection } from '../../servers/reconnecting-connection.ts
 import { KnownBalancers } from '../../servers/sentinels/balancers.ts';
 import { findLockHolder } from '../../servers/switchover-lock.ts';
 import { bulletList, wrap } from '../../terminal/wrap.ts';
-import { applyFix, describeFix } from './apply.ts';
+import { applyFix, describeFix, describeStep } from './apply.ts';
 import {
   endOutage,
   type Recovery,
@@ -76,8 +76,9 @@ the doctor advises. If the promotion is safe only under a condition that repair
 cannot check, repair asks you to confirm that condition; with --yes it fails
 instead.
 
-Repair then restores temporary settings, ends "switchmaster pause", and ends any
-CLIENT PAUSE, even one that another program started.
+Repair then demotes any second master, which deletes the writes that only that
+node has. It restores temporary settings, ends "switchmaster pause", and ends
+any CLIENT PAUSE, even one that another program started.
 
 The exit code is 1 if something could not be repaired, or if the master's state
 does not show that it accepts writes afterwards.`;
@@ -110,7 +111,7 @@ async function repair(run: Run): Promise<ExitCode> {
   const { snapshot } = state;
   const fixes = planFixes(snapshot);
   const fixesJson = fixes.map(fixJson);
-  printPlan(`Repair of ${snapshot.name}:`, [...fixes.map(describeFix), 'end any CLIENT PAUSE'], run.output);
+  printPlan(`Repair of ${snapshot.name}:`, [...fixes.map(describeStep), 'end any CLIENT PAUSE'], run.output);
   if (run.options.dryRun === true) return reportDryRun(fixesJson, run.output);
   if (!(await confirm(run.context, run.output, run.options))) return exitCodes.interrupted;
   return report(fixesJson, await fixAndVerify(run, fixes, snapshot), snapshot, run.output);
@@ -120,7 +121,11 @@ async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
   const { connection, options, context, output } = run;
   const { snapshot, newMaster, commands, question } = recovery;
   const promotion = { kind: 'promote', at: formatAddress(newMaster) };
-  const steps = [...groupSteps(commands).map(formatStep), 'restore temporary settings, and end any pause'];
+  const steps = [
+    ...groupSteps(commands).map(formatStep),
+    'demote any second master, which deletes every write that only it has',
+    'restore temporary settings, and end any pause',
+  ];
   const { what = '', explanation = '' } = headlineOf(snapshot).outage ?? {};
   printPlan(`Repair of ${snapshot.name}: ${what} ${explanation}`, steps, output);
   if (options.dryRun === true) return reportDryRun([promotion], output);

@@ -64,7 +64,7 @@ function secondMasterFinding(snapshot: Snapshot): Pick<Diagnosis, 'what' | 'todo
   return (
     second && {
       what: `The second master ${formatAddress(second.address)} has data that the master may lack.`,
-      todo: 'Run BGSAVE there and copy the file now, before the sentinels demote it. Then run "switchmaster doctor".',
+      todo: 'Back it up now, before the sentinels demote it. "switchmaster doctor" prints the command.',
     }
   );
 }

@@ -1,5 +1,13 @@
 import { expect, it } from 'vitest';
-import { aNode, healthySnapshot, info, masterRow, nodes, sentinels } from '../../../test/healthy-snapshot.ts';
+import {
+  aNode,
+  healthySnapshot,
+  info,
+  masterRow,
+  nodes,
+  sentinels,
+  settings,
+} from '../../../test/healthy-snapshot.ts';
 import { planFixes } from '../../temporary-settings/fixes.ts';
 import { runRules } from '../run-rules.ts';
 import { staleMaster } from './stale-master.ts';
@@ -22,6 +30,18 @@ it.each<[string, Record<string, string>, string]>([
   expect(finding?.commands).toMatchObject([{ args: ['REPLICAOF', '10.0.0.1', 6379] }]);
   expect(finding?.question ?? '').toContain(question);
   expect(finding?.question === undefined).toBe(question === '');
+});
+
+it.each<[string, Record<string, string>, string, boolean]>([
+  ['has keys', { db0: 'keys=5' }, 'master', true],
+  ['has keys, and the failover has not ended', { db0: 'keys=5' }, 'master,failover_in_progress', true],
+  ['is empty', {}, 'master', false],
+])('a second master is backed up first only if it has data: it %s', (_, fields, flags, hasBackup) => {
+  const second = { role: 'master', replicates: undefined, info: info('10.0.0.2', fields) } as const;
+  const snapshot = healthySnapshot({ ...nodes({ '10.0.0.2': second }), ...settings({ flags }) });
+  const backup =
+    /^Back it up now.* redis-cli --rdb backup-10.0.0.2-6379-20300101T000000Z.rdb at 10.0.0.2:6379\./;
+  expect(backup.test(runRules(snapshot, [staleMaster])[0]?.todo ?? '')).toBe(hasBackup);
 });
 
 it('never makes the master a replica of its own second address', () => {

@@ -1,5 +1,6 @@
 import { formatAddress } from '@switchmaster/core';
 import { type Advice, replicate } from '../advice.ts';
+import { backupOf } from '../backup.ts';
 import { masterState } from '../../snapshot/master-state.ts';
 import { masterIsHealthy, sentinelsAgree } from '../preconditions.ts';
 import { deletionQuestion, hasUnrelatedData, keyCount } from '../../snapshot/replication-history.ts';
@@ -65,7 +66,7 @@ function secondMaster(node: NodeSnapshot, snapshot: Snapshot): Finding {
   return {
     severity: 'problem',
     what: `${address} is a master, but the sentinels report ${master ? formatAddress(master.address) : 'another node'}.`,
-    why: 'It accepts writes from clients that are still connected to it. Those writes are lost when it is demoted.',
+    why: 'It accepts writes from clients that are still connected to it. Its demotion deletes every write that the master lacks.',
     todo: master
       ? demote(node, master, snapshot)
       : 'Wait until the sentinels report a master, then run the doctor again.',
@@ -74,10 +75,12 @@ function secondMaster(node: NodeSnapshot, snapshot: Snapshot): Finding {
 }
 
 /** A demoted node discards its data. One that the sentinels do not know may have been accepting writes for a long time. */
-function demote(node: NodeSnapshot, master: NodeSnapshot, { unmonitored }: Snapshot): Advice {
-  const mustAsk = unmonitored.includes(node) ? keyCount(node) !== 0 : hasUnrelatedData(node, master);
+function demote(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapshot): Advice {
+  const hasData = keyCount(node) !== 0;
+  const mustAsk = snapshot.unmonitored.includes(node) ? hasData : hasUnrelatedData(node, master);
   return {
-    text: 'After a failover, the sentinels demote it within about 10 s. If they do not, back it up (run BGSAVE and copy the file), and make it a replica.',
+    backup: hasData ? backupOf(node, snapshot) : undefined,
+    text: `After a failover, the sentinels demote it within about 10 s. If they do not, make it a replica${hasData ? ' once the backup has succeeded' : ''}.`,
     question: mustAsk ? deletionQuestion(node) : undefined,
     commands: replicate([node], master),
     preconditions: [masterIsHealthy, sentinelsAgree],

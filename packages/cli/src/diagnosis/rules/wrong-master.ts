@@ -1,6 +1,7 @@
 import { formatAddress } from '@switchmaster/core';
 import { sameAddress } from '@switchmaster/core/internal';
 import { replicate } from '../advice.ts';
+import { backupOf } from '../backup.ts';
 import { masterIsHealthy, sentinelsAgree } from '../preconditions.ts';
 import {
   deletionQuestion,
@@ -33,9 +34,6 @@ export const wrongMaster: Rule = {
   },
 };
 
-const backUpFirst =
-  'Back it up now (run BGSAVE and copy the file), because it may have writes that the master lacks. ';
-
 function checkReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapshot): Finding[] {
   const { address, replicates } = node;
   if (!replicates || sameAddress(replicates, master.address)) return [];
@@ -53,7 +51,8 @@ function checkReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapsh
       what: `Replica ${formatAddress(address)} replicates ${formatAddress(replicates)} instead of the master ${formatAddress(master.address)}.`,
       why: 'It receives new writes late, or not at all.',
       todo: {
-        text: `${mayHaveOwnData ? backUpFirst : ''}Make it replicate the master. The sentinels can wait for their failover-timeout before they do so.`,
+        backup: mayHaveOwnData ? backupOf(node, snapshot) : undefined,
+        text: 'Make it replicate the master. The sentinels can wait for their failover-timeout before they do so.',
         question: questions.filter(Boolean).join(' ') || undefined,
         commands: replicate([node], master),
         preconditions: [masterIsHealthy, sentinelsAgree],
