@@ -2,7 +2,13 @@ import { eventually } from '@switchmaster/testing';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { setDownAfter, startExample, type Example } from '../src/example.ts';
-import { type LaneName, type LaneSample, maxSamples, type Snapshot } from '../src/page/messages.ts';
+import {
+  type LaneName,
+  type LaneSample,
+  maxSamples,
+  type Snapshot,
+  type Verdict,
+} from '../src/page/messages.ts';
 import { none } from '../test/account-fixtures.ts';
 import { Chart, timeRanges } from './chart.ts';
 import { Dashboard } from './dashboard.ts';
@@ -87,6 +93,58 @@ test('a failure before the time range is neither drawn nor counted', async () =>
   expect((await chart.solidRed('ioredis')).width).toBe(0);
 });
 
+test('at a rate of 1, the label shows 1/s between two operations too', async () => {
+  const slow: Counts = (_, agoMs) => ({ ratePerSecond: 1, acknowledged: agoMs % 1000 === sampleMs ? 1 : 0 });
+  expect(await new Chart(await open({}, slow)).value('ioredis')).toBe('1/s');
+});
+
+test('after a rate is lowered, the earlier throughput still fits its plot', async () => {
+  const { page } = await openPage(browser, example.url);
+  onTestFinished(() => page.close());
+  const chart = new Chart(page);
+  await chart.show('30 s');
+  const rate = page.locator('[data-lane=nestjs] input[type=number]');
+  await rate.fill('1');
+  await rate.press('Enter');
+  await eventually(async () => expect(await chart.value('nestjs')).toBe('1/s'), wait);
+  expect(await chart.axisLabel('nestjs')).toBe('25');
+});
+
+test('on a phone, the labels of two failovers keep a distance', async () => {
+  const phases = [36_000, 4000].map(
+    (agoMs, i) =>
+      ({ type: 'phase', phase: 'announced', at: initial.at - agoMs, failover: i, node: '' }) as const,
+  );
+  const page = await openSnapshot(browser, example.url, { ...snapshotOf(() => ({})), phases }, {});
+  onTestFinished(() => page.close());
+  const distances: number[] = [];
+  // The second label is left of its line, so the two meet at some width.
+  for (let width = 320; width <= 430; width += 10) {
+    await page.setViewportSize({ width, height: 700 });
+    distances.push((await new Chart(page).labelDistance('announced')) ?? Infinity);
+  }
+  expect(Math.min(...distances)).toBeGreaterThanOrEqual(7);
+  expect(Math.min(...distances)).toBeLessThan(20);
+});
+
+test('the result card names each lane as the table does', async () => {
+  const lanes = initial.lanes.map((lane) => ({ ...lane, sinceFault: { ...none, failed: 1 } }));
+  const participants = lanes.map(({ name }) => ({ name, rates: [25], state: 'counting' }) as const);
+  const incident = { faults: [], earlierFaults: [], begunAt: 0, oldMaster: 'a', moves: 1, stalled: false };
+  const verdict: Verdict = {
+    state: 'final',
+    master: 'b',
+    settledAt: 0,
+    incident: { ...incident, lanes: participants },
+  };
+  const page = await openSnapshot(browser, example.url, { ...initial, lanes, verdict }, {});
+  onTestFinished(() => page.close());
+  const card = await page.locator('#verdict tbody th').allInnerTexts();
+  const table = await page.locator('[data-lane] strong').allInnerTexts();
+  expect(card.toSorted()).toEqual(table.toSorted());
+  expect(card).toHaveLength(lanes.length);
+});
+
 test('the chart shows the writes that a frozen master has failed, even after their lane is switched off', async () => {
   const { page, errors } = await openPage(browser, example.url);
   onTestFinished(() => page.close());
@@ -114,7 +172,7 @@ async function open(options: BrowserContextOptions, counts: Counts): Promise<Pag
 }
 
 function snapshotOf(counts: Counts): Snapshot {
-  const steady = { enabled: true, acknowledged: 6, failed: 0, lost: 0, p99Ms: 1 };
+  const steady = { enabled: true, ratePerSecond: 25, acknowledged: 6, failed: 0, lost: 0, p99Ms: 1 };
   const samples = Array.from({ length: maxSamples }, (_, i) => {
     const agoMs = (maxSamples - 1 - i) * sampleMs;
     const lanes = initial.lanes.map(({ name }) => ({ lane: name, ...steady, ...counts(name, agoMs) }));

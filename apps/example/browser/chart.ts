@@ -38,6 +38,22 @@ export class Chart {
     );
   }
 
+  /** The throughput in the label of a lane's plot. */
+  async value(lane: string): Promise<string> {
+    return await this.#page.locator(`[data-plot=${lane}] .value`).innerText();
+  }
+
+  /** The label of a lane's vertical axis. */
+  async axisLabel(lane: string): Promise<string | undefined> {
+    return (await this.#nextTexts(`[data-plot=${lane}] canvas`))[0]?.text;
+  }
+
+  /** The distance between two labels of a phase, in CSS pixels, or `undefined` if fewer are drawn. */
+  async labelDistance(phase: string): Promise<number | undefined> {
+    const [first, second] = (await this.#nextTexts('#plots canvas')).filter(({ text }) => text === phase);
+    return first && second && second.left - first.right;
+  }
+
   /** How many red stripes a typical vertical line crosses in the red part of the plot. */
   async stripes(lane: string): Promise<number> {
     return await this.#read(
@@ -48,6 +64,22 @@ export class Chart {
         .filter(Boolean);
       return counts.toSorted((a, b) => a - b)[Math.floor(counts.length / 2)] ?? 0;`,
     );
+  }
+
+  /** The texts on a canvas when it is next drawn. */
+  async #nextTexts(selector: string): Promise<{ text: string; left: number; right: number }[]> {
+    return await this.#page.evaluate(`(async () => {
+      const context = document.querySelector('${selector}').getContext('2d');
+      const texts = [];
+      await new Promise((resolve) => {
+        context.fillText = (text, x) => {
+          const [left, right] = [x, x + context.measureText(text).width].map((one) => one / devicePixelRatio);
+          resolve(texts.push({ text, left, right }));
+        };
+      });
+      delete context.fillText;
+      return texts;
+    })()`);
   }
 
   /** Runs a script on `columns`: the RGBA values of the lane's plot, without the rows that its label covers. */

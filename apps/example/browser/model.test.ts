@@ -17,6 +17,8 @@ import { type Mark, placeLabels } from '../client/label-layout.ts';
 import { overloadOf } from '../client/overload.ts';
 import { stepIndexOf, stepsOf } from '../client/phase-steps.ts';
 import {
+  averageThroughput,
+  highestRate,
   holds,
   plottedLanes,
   problems,
@@ -188,9 +190,14 @@ test.each([
   { when: 'there is room', marks: [mark(10, 0), mark(12, 1)], sides: ['right', 'right'] },
   { when: 'the edge is near', marks: [mark(85, 0), mark(90, 1)], sides: ['left', 'left'] },
   { when: 'two failovers are close', marks: [mark(40, 0), mark(60, 0)], sides: ['left', 'right'] },
+  {
+    when: 'they would meet between two lines',
+    marks: [mark(40, 0), mark(80, 0)],
+    sides: ['right', undefined],
+  },
   { when: 'there is no room', marks: [mark(10, 0), mark(20, 0)], sides: [undefined, 'right'] },
-])('labels do not overlap if $when', ({ marks, sides }) => {
-  expect(placeLabels(marks, 100)).toEqual(sides);
+])('labels do not touch if $when', ({ marks, sides }) => {
+  expect(placeLabels(marks, 100, 8)).toEqual(sides);
 });
 
 test('a fault counts as running from begun to done', () => {
@@ -222,6 +229,27 @@ test('throughput is per second, and null for a disabled lane', () => {
     [250, 500, 750],
     [100, 0, null],
   ]);
+});
+
+test.each<[string, number, (number | 'off')[], number | null]>([
+  ['the last second', 100, [0, 20, 30, 20, 30], 100],
+  ['three operations at a low rate', 1, [9, 1, 0, 0, 0, 1, 0, 0, 0, 0, 1, 0, 0], 1],
+  ['only the time since the lane was switched on', 100, [0, 'off', 25], 100],
+  ['nothing if the lane is off', 100, [25, 'off'], null],
+])('the average throughput covers %s', (_, ratePerSecond, counts, expected) => {
+  const seen = counts.map((count, i) =>
+    sample(250 * i, count === 'off' ? { enabled: false } : { ratePerSecond, acknowledged: count }),
+  );
+  expect(averageThroughput(seen, 'ioredis', seen.length - 1)).toBe(expected);
+});
+
+test('the axis covers the highest rate at which the lane ran, but not a burst', () => {
+  const seen = [
+    sample(250, { ratePerSecond: 1000, enabled: false }),
+    sample(500, { ratePerSecond: 100, acknowledged: 500 }),
+    sample(750, { ratePerSecond: 1 }),
+  ];
+  expect([highestRate(seen, 'ioredis'), highestRate([], 'ioredis')]).toEqual([100, 1]);
 });
 
 test.each(problems)(
@@ -310,6 +338,14 @@ function mark(x: number, row: number): Mark {
 }
 
 function sample(at: number, counts: Partial<LaneSample> = {}): Sample {
-  const lane = { lane: 'ioredis', enabled: true, acknowledged: 0, failed: 0, lost: 0, p99Ms: null } as const;
+  const lane = {
+    lane: 'ioredis',
+    enabled: true,
+    ratePerSecond: 100,
+    acknowledged: 0,
+    failed: 0,
+    lost: 0,
+    p99Ms: null,
+  } as const;
   return { at, intervalMs: 250, stalled: false, lanes: [{ ...lane, ...counts }] };
 }

@@ -107,8 +107,8 @@ function laneRow(
   const text = html(
     'span',
     { class: 'lane-label' },
-    html('strong', {}, ...breakable(title)),
-    html('small', {}, description),
+    html('strong', {}, title),
+    html('small', {}, ...breakable(description)),
   );
   const label = html('label', { style: `--lane: var(--lane-${name})` }, toggle, text);
   const cells = columns.map(({ key, heading }) => cell({ 'data-label': heading, 'data-key': key }, ''));
@@ -144,8 +144,8 @@ function laneRow(
 }
 
 /** Browsers do not break a line after the slash of a package name. */
-function breakable(title: string): (Node | string)[] {
-  return title.split(/(?<=\/)/).flatMap((part) => [part, html('wbr')]);
+function breakable(text: string): (Node | string)[] {
+  return text.split(/(?<=\/)/).flatMap((part) => [part, html('wbr')]);
 }
 
 function rateInput(lane: string) {

@@ -67,7 +67,7 @@ function drawLabelled(plot: Plot, phases: readonly PhaseMessage[]) {
     row: stepIndexOf(each, phases),
     width: ctx.measureText(each.phase).width + gap,
   }));
-  const sides = placeLabels(marks, bbox.left + bbox.width);
+  const sides = placeLabels(marks, bbox.left + bbox.width, 2 * gap);
   const topOf = (row: number): number => row * rowHeight * devicePixelRatio;
   for (const { x, row } of marks) drawLine(plot, x, topOf(row));
   for (const [i, { x, row, width }] of marks.entries()) {

@@ -30,6 +30,31 @@ export function throughput(samples: readonly Sample[], lane: LaneName): [number[
   ];
 }
 
+/**
+ * The average throughput up to the sample at `index`, or `null` if the lane was off. It covers at least a second and three
+ * operations, because at a low rate most samples have none.
+ */
+export function averageThroughput(samples: readonly Sample[], lane: LaneName, index: number): number | null {
+  let acknowledged = 0;
+  let elapsedMs = 0;
+  for (const message of samples.slice(0, index + 1).toReversed()) {
+    const sample = sampleOf(message, lane);
+    if (!sample?.enabled) break;
+    acknowledged += sample.acknowledged;
+    elapsedMs += message.intervalMs;
+    if (elapsedMs >= Math.max(1000, 3000 / sample.ratePerSecond)) break;
+  }
+  return elapsedMs === 0 ? null : (acknowledged * 1000) / elapsedMs;
+}
+
+/** The highest rate at which the lane ran in these samples, and at least 1. */
+export function highestRate(samples: readonly Sample[], lane: LaneName): number {
+  const running = samples
+    .flatMap((message) => sampleOf(message, lane) ?? [])
+    .filter(({ enabled }) => enabled);
+  return Math.max(1, ...running.map(({ ratePerSecond }) => ratePerSecond));
+}
+
 /** The intervals of the time range in which a lane's writes failed, or were acknowledged and later lost. */
 export function problemsIn(
   samples: readonly Sample[],

@@ -22,7 +22,7 @@ export function plotsView(host: HTMLElement): {
   let width = 0;
 
   const layOut = (lanes: readonly LaneState[]) => {
-    const key = lanes.map(({ name, ratePerSecond }) => `${name} ${ratePerSecond}`).join();
+    const key = lanes.map(({ name }) => name).join();
     if (key === layoutKey || width === 0) return;
     layoutKey = key;
     for (const plot of plots) plot.destroy();

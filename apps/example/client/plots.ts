@@ -5,6 +5,8 @@ import { formatCount, formatDuration } from './format.ts';
 import { colorOf, fontOf } from './palette.ts';
 import { labelsHeight, phaseLines } from './phase-lines.ts';
 import {
+  averageThroughput,
+  highestRate,
   latencies,
   type Problem,
   problems,
@@ -45,7 +47,7 @@ export function phasePlot(host: HTMLElement, width: number, getData: GetData): P
 export function throughputPlot(
   host: HTMLElement,
   width: number,
-  { name, title, ratePerSecond }: LaneState,
+  { name, title }: LaneState,
   getData: GetData,
 ): Plot {
   const color = () => colorOf(host, `--lane-${name}`);
@@ -57,18 +59,20 @@ export function throughputPlot(
   const parts = [value, ...counts.map(({ element }) => element)].flatMap((part) => [' ', part]);
   host.append(html('p', { class: 'legend', style: `--lane: var(--lane-${name})` }, title, ...parts));
   // Shows the value at the cursor, or the latest one.
-  const showValue = ({ cursor, data: [times, acknowledged] }: uPlot) => {
-    const rate = acknowledged?.[cursor.idx ?? times.length - 1];
-    setText(value, typeof rate !== 'number' ? '' : `${formatCount(rate)}/s`);
+  const showValue = ({ cursor }: uPlot) => {
+    const { samples } = getData();
+    const rate = averageThroughput(samples, name, cursor.idx ?? samples.length - 1);
+    setText(value, rate === null ? '' : `${formatCount(rate)}/s`);
   };
+  const axisRate = () => highestRate(getData().samples, name);
 
   const options = baseOptions(width, stripHeight, getData, { labels: false });
   const plot = new uPlot(
     {
       ...options,
       // Held operations complete in one burst. Clip that peak, or it would flatten the rest of the plot.
-      scales: { ...options.scales, y: { range: [0, ratePerSecond * 1.8] } },
-      axes: [{ show: false }, valueAxis(host, () => [ratePerSecond], formatCount)],
+      scales: { ...options.scales, y: { range: () => [0, axisRate() * 1.8] } },
+      axes: [{ show: false }, valueAxis(host, () => [axisRate()], formatCount)],
       series: [{}, { stroke: color, fill, width: 1.5, points: { show: false }, ...dashOf(name), ...paths }],
       hooks: { setCursor: [showValue], setData: [showValue, ...counts.map(({ update }) => update)] },
       // Last, because writes usually fail at a phase of a failover, whose line would cover the bar.

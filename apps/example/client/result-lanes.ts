@@ -29,7 +29,3 @@ export function totalsIn({ lanes }: Incident, { name, sinceFault }: LaneState): 
   const { failed, hung, longestGapMs } = lanes.find((lane) => lane.name === name)?.totals ?? sinceFault;
   return { ...sinceFault, failed, hung, longestGapMs };
 }
-
-export function nameOf({ ours, name, title }: ResultLane): string {
-  return ours ? `${name} with switchmaster` : title;
-}

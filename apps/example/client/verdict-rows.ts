@@ -1,6 +1,6 @@
 import type { Totals } from '../src/page/messages.ts';
 import { formatCount } from './format.ts';
-import { nameOf, type ResultLane } from './result-lanes.ts';
+import type { ResultLane } from './result-lanes.ts';
 
 /** A row of the result card. */
 export interface Row {
@@ -44,7 +44,7 @@ function hasProblem({ totals: { lost, failed, hung } }: ResultLane): boolean {
 
 function rowOf(lane: ResultLane, rate = ''): Row {
   return {
-    label: `${nameOf(lane)}${rate}${lane.isStopped ? ', until switched off' : ''}`,
+    label: `${lane.title}${rate}${lane.isStopped ? ', until switched off' : ''}`,
     totals: lane.totals,
   };
 }

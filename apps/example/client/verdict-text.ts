@@ -10,7 +10,7 @@ import {
 import { formatDuration, shortAddress } from './format.ts';
 import type { Model } from './model.ts';
 import { overloadOf } from './overload.ts';
-import { nameOf, type ResultLane, resultLanes } from './result-lanes.ts';
+import { type ResultLane, resultLanes } from './result-lanes.ts';
 import { type Row, rowsOf } from './verdict-rows.ts';
 
 /** The result of the last incident. Only the rows have running counts, so that screen readers can announce the rest. */
@@ -157,7 +157,7 @@ function explain(incident: Incident, master: string, lanes: readonly ResultLane[
   const { crashTimes = [], faults } = incident;
   const returnedAt = staleMasterSince(incident, master) ?? Infinity;
   const namesOf = (isAffected: (lane: ResultLane) => boolean | undefined): string =>
-    list.format(lanes.filter(isAffected).map(nameOf));
+    list.format(lanes.filter(isAffected).map(({ title }) => title));
   const inCrash = namesOf(
     ({ totals: { lostAt } }) =>
       lostAt && crashTimes.some((at) => Math.abs(lostAt.first - at) < replicationMs),
@@ -178,7 +178,7 @@ function explain(incident: Incident, master: string, lanes: readonly ResultLane[
 }
 
 function noteOnLeftOut(lanes: readonly ResultLane[]): string[] {
-  const names = lanes.map((lane) => (hasLost(lane) ? `${nameOf(lane)} (which lost writes)` : nameOf(lane)));
+  const names = lanes.map((lane) => (hasLost(lane) ? `${lane.title} (which lost writes)` : lane.title));
   return names.length > 0 ? [`Lanes that did not run throughout are left out: ${list.format(names)}.`] : [];
 }
 

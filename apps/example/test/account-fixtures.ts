@@ -6,7 +6,7 @@ export const none: Totals = { acknowledged: 0, failed: 0, hung: 0, lost: 0, unve
 export function laneState(overrides: Partial<LaneState> = {}, sinceFault: Partial<Totals> = {}): LaneState {
   return {
     name: 'ioredis',
-    title: 'ioredis',
+    title: `${overrides.name ?? 'ioredis'} with switchmaster`,
     description: '',
     ours: true,
     kind: 'writes',

@@ -54,7 +54,7 @@ test('the card explains the writes that a crash has lost', async () => {
   const { tone, headline, details } = await card();
   expect(tone).toBe('bad');
   expect(headline).toMatch(/^Kill the master: \d of 7 switchmaster lanes lost writes\./);
-  expect(details.join(' ')).toMatch(/the new master lacks the last writes of \S+ with switchmaster/);
+  expect(details.join(' ')).toMatch(/the new master lacks the last writes of [\w -]+ with switchmaster/);
 });
 
 async function card(): Promise<VerdictText> {

@@ -4,7 +4,7 @@ import { maxSamples, type Sample } from '../page/messages.ts';
 import { Timeline } from './timeline.ts';
 
 function interval(at: number, lostAt: readonly number[] = []): Interval {
-  const lane = { enabled: true, acknowledged: 25, failed: 0, p99Ms: 1 };
+  const lane = { enabled: true, ratePerSecond: 100, acknowledged: 25, failed: 0, p99Ms: 1 };
   const lanes = [
     { ...lane, lane: 'ioredis', lostAt: [] },
     { ...lane, lane: 'ioredis-sentinel', lostAt },

@@ -32,8 +32,9 @@ function sampleOf({ at, intervalMs, stalled, lanes }: Interval): Sample {
   return { at, intervalMs, stalled, lanes: lanes.map(laneSampleOf) };
 }
 
-function laneSampleOf({ lane, enabled, acknowledged, failed, p99Ms }: Interval['lanes'][number]): LaneSample {
-  return { lane, enabled, acknowledged, failed, lost: 0, p99Ms };
+function laneSampleOf(interval: Interval['lanes'][number]): LaneSample {
+  const { lane, enabled, ratePerSecond, acknowledged, failed, p99Ms } = interval;
+  return { lane, enabled, ratePerSecond, acknowledged, failed, lost: 0, p99Ms };
 }
 
 /** How many of the times fall into each sample, by its index. Times before the first sample are left out. */

@@ -145,7 +145,8 @@ export class LaneRunner {
   sample(): LaneInterval {
     const { latenciesMs, ...counts } = this.#sampled;
     this.#sampled = emptySample();
-    return { lane: this.info.name, enabled: this.enabled, ...counts, p99Ms: p99(latenciesMs) };
+    const state = { lane: this.info.name, enabled: this.enabled, ratePerSecond: this.#ratePerSecond };
+    return { ...state, ...counts, p99Ms: p99(latenciesMs) };
   }
 
   #totals(): LaneTotals {

@@ -34,24 +34,24 @@ export function createLanes(dependencies: LaneDependencies): [LaneInfo, Workload
     cluster.sentinels.map((sentinel) => ({ ...sentinel }));
   return [
     [
-      ours('ioredis', '@switchmaster/ioredis', 'An ioredis client from createRedis(resolver).'),
+      ours('ioredis', 'ioredis', 'createRedis() from @switchmaster/ioredis.'),
       writeWorkload('ioredis', () => openIoredis(resolver)),
     ],
     [
-      ours('node-redis', '@switchmaster/node-redis', 'A node-redis client from createClient(resolver).'),
+      ours('node-redis', 'node-redis', 'createClient() from @switchmaster/node-redis.'),
       writeWorkload('node-redis', () => openNodeRedis(resolver)),
     ],
     [
-      ours('valkey-glide', '@switchmaster/valkey-glide', 'A GLIDE client from createGlideClient(resolver).'),
+      ours('valkey-glide', 'GLIDE', 'createGlideClient() from @switchmaster/valkey-glide.'),
       writeWorkload('valkey-glide', () => loadGlide(resolver)),
     ],
     [
-      ours('nestjs', '@switchmaster/nestjs', 'The ioredis client injected by SwitchmasterModule.'),
+      ours('nestjs', 'NestJS', 'The ioredis client injected by @switchmaster/nestjs.'),
       // The module owns the client and closes it.
       writeWorkload('nestjs', async () => ({ set: (key, value) => settings.set(key, value), close() {} })),
     ],
     [
-      ours('cache-manager', '@switchmaster/cache-manager', 'Requests a cached endpoint, and calls set().'),
+      ours('cache-manager', 'cache-manager', 'Requests a cached endpoint, and calls set().'),
       cacheWorkload(baseUrl, cacheSets),
     ],
     [
@@ -59,7 +59,7 @@ export function createLanes(dependencies: LaneDependencies): [LaneInfo, Workload
       queueWorkload(emails, emailsProcessor),
     ],
     [
-      ours('custom-client', 'Custom client', 'A minimal client on createFailoverStream() from core.'),
+      ours('custom-client', 'custom client', 'A minimal client on createFailoverStream() from core.'),
       writeWorkload('custom-client', () => openCustomClient(resolver)),
     ],
     [
@@ -81,8 +81,8 @@ async function loadGlide(resolver: Resolver): Promise<WriteClient> {
   return await openGlide(resolver);
 }
 
-function ours(name: LaneName, title: string, description: string): LaneInfo {
-  return { name, title, description, ours: true };
+function ours(name: LaneName, client: string, description: string): LaneInfo {
+  return { name, title: `${client} with switchmaster`, description, ours: true };
 }
 
 function baselineFor(library: 'ioredis' | 'node-redis', description: string): LaneInfo {

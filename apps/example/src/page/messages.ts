@@ -145,6 +145,8 @@ export interface LaneSample {
   readonly lane: LaneName;
   /** At the end of the interval. */
   readonly enabled: boolean;
+  /** The configured rate at the end of the interval. */
+  readonly ratePerSecond: number;
   readonly acknowledged: number;
   readonly failed: number;
   /** How many of the acknowledged writes were later found to be lost. */
