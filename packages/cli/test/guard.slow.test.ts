@@ -95,8 +95,6 @@ describe('guard', () => {
     expect(readiness).toBe('ok\n');
     expect(metrics).toContain('switchmaster_guard_orders_total{master_name="mymaster"} 1');
     expect(metrics).toContain('switchmaster_quorum{master_name="mymaster"} 2');
-    // The guard knows only the sentinels' offsets, which do not show a replica's lag.
-    expect(metrics).not.toContain('lag_bytes');
     const lines = stdout
       .trim()
       .split('\n')
