@@ -1,6 +1,5 @@
 import { clientLeases, reportRejection } from '@switchmaster/core/internal';
 import type { Command } from './internals.ts';
-import { removeHintOfCacheClient } from './reconnect/resend-mode.ts';
 
 /**
  * A command that has timed out can be rejected again, by a late reply or a lost connection. It is identified by its
@@ -11,7 +10,6 @@ const reported = new WeakSet<object>();
 /** Reports the error of a command for the metrics, once. `options` are those of its client. */
 export function reportOnce(options: object | undefined, { args }: Pick<Command, 'args'>, error: Error): void {
   if (!options || reported.has(args)) return;
-  removeHintOfCacheClient(options, error);
   if (reportRejection(clientLeases.get(options)?.current, error)) reported.add(args);
 }
 

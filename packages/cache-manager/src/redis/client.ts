@@ -1,5 +1,5 @@
 import { SwitchmasterError } from '@switchmaster/core';
-import { cacheClients, isConnectedBrand } from '@switchmaster/core/internal';
+import { isConnectedBrand } from '@switchmaster/core/internal';
 import { listen, type ConnectionListener } from './client-events.ts';
 
 /** The members that the store uses of an ioredis 5 or 6 client, or an iovalkey client. */
@@ -72,7 +72,6 @@ function isSingleNode(client: object): boolean {
 }
 
 function ioredisConnection(client: IoredisClient): Connection {
-  if (client.options) cacheClients.add(client.options);
   return {
     client,
     get isReady() {

@@ -1,5 +1,3 @@
-import { cacheClients } from '@switchmaster/core/internal';
-
 /** Which commands are resent although they may have run. */
 export type ResendMode = 'all' | 'harmless' | 'none';
 
@@ -21,15 +19,9 @@ export function resendModeOf(options: ResendOptions): ResendMode {
   return resends === harmlessOnly && maxRetriesPerRequest !== null ? 'harmless' : 'all';
 }
 
-/** Ends the message of a command that the mode has rejected. Libraries rely on resending, and do not handle `IN_DOUBT`. */
-export const resendHint = ' If a library uses this client, set `autoResendUnfulfilledCommands: true`.';
-
 /**
- * Removes the hint if a cache store uses the client, which must then not resend. That is decided for each error, because
- * a store can get a client whose stream already has the hint.
+ * Ends the message of a command that the mode has rejected. Libraries rely on resending, and do not handle `IN_DOUBT`. The
+ * cache store resends by itself.
  */
-export function removeHintOfCacheClient(options: object, error: Error): void {
-  if (!cacheClients.has(options) || !error.message.endsWith(resendHint)) return;
-  if (error.stack !== undefined) error.stack = error.stack.replace(resendHint, '');
-  error.message = error.message.slice(0, -resendHint.length);
-}
+export const resendHint =
+  " If a library other than switchmaster's cache store uses this client, set `autoResendUnfulfilledCommands: true`.";
