@@ -8,6 +8,7 @@ export default defineConfig({
   test: {
     // Set by scripts/run/mutation.mjs.
     include: process.env['MUTATION_TESTS']?.split(' ') ?? [],
+    globalSetup: 'test/support/bundle-folder.ts',
     setupFiles: ['test/support/restore-globals.ts'],
     isolate: false,
     // Stryker counts a test that times out as a detection, so run it on an idle machine.

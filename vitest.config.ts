@@ -119,6 +119,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     projects: projectsOf(mode),
     sequence: { sequencer: ProjectSequencer },
+    globalSetup: 'test/support/bundle-folder.ts',
     setupFiles: ['test/support/stall-retries.ts', 'test/support/restore-globals.ts'],
     // Reuse a worker for many files: reloading the clients and Nest for each file takes longer than most tests.
     isolate: false,

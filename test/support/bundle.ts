@@ -1,22 +1,27 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdtemp } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Rolldown } from 'tsdown';
-import { afterAll } from 'vitest';
+import { inject } from 'vitest';
+
+declare module 'vitest' {
+  interface ProvidedContext {
+    /** From bundle-folder.ts. */
+    bundleFolder: string;
+  }
+}
 
 const root: string = fileURLToPath(new URL('../..', import.meta.url));
 
 /**
  * Bundles a program of this repository into plain JavaScript, which loads six times faster than the sources. The bundle
- * is removed after the last test of the file, so call this at the top level.
+ * is removed at the end of the run.
  *
  * @param source Path from the repository root, such as `packages/cli/src/bin.ts`.
  * @returns the path of the bundle
  */
 export async function bundleProgram(source: string): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), 'switchmaster-program-'));
-  afterAll(() => rm(folder, { recursive: true }));
+  const folder = await mkdtemp(join(inject('bundleFolder'), 'program-'));
   await Rolldown.build({
     input: join(root, source),
     platform: 'node',
