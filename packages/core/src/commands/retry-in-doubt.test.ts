@@ -1,6 +1,5 @@
 import { expect, test, vi } from 'vitest';
 import { SwitchmasterError } from '../errors.ts';
-import { restoreError } from '../engine/protocol/error-reply.ts';
 import { retryInDoubt } from './retry-in-doubt.ts';
 
 const inDoubt = new SwitchmasterError('IN_DOUBT', 'The connection was lost.');
@@ -67,5 +66,4 @@ test('an error whose message is no string is passed on', async () => {
   expect(await retryInDoubt(() => Promise.reject(error)).catch((thrown: unknown) => thrown === error)).toBe(
     true,
   );
-  expect(restoreError(error)).toBe(false);
 });

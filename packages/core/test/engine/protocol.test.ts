@@ -61,3 +61,7 @@ test.each([new Error('WRONGTYPE no'), { message: 'IN_DOUBT switchmaster: no' }, 
     expect([restoreError(error), isSwitchmasterError(error)]).toEqual([false, false]);
   },
 );
+
+test('restoreError() ignores an error whose message is no string', () => {
+  expect(restoreError(Object.assign(new Error(), { message: Object.create(null) as string }))).toBe(false);
+});
