@@ -65,7 +65,7 @@ test.each(clientsForLevel(libraries))(
 );
 
 test.each(clientsForLevel(libraries))(
-  '%s: a retry that finds its first run only on the master waits for a replica, and survives a crash',
+  '%s: the retry of a run that only the master has waits for a replica, and survives a crash',
   async (library) => {
     const { add, redis, master, replicas } = await startRecipe(library);
     expect(await add('stock', 10, 'delivery')).toBe(10);
@@ -78,11 +78,10 @@ test.each(clientsForLevel(libraries))(
     const result = add('stock', -1, 'order').then(acknowledged);
     await until(async () => (await scriptRuns(master)) === 2, wait);
     await resetConnections(master);
-    await until(async () => (await scriptRuns(master)) === 3, wait);
     await eventually(async () =>
       expect(await master.command('INFO', 'clients')).toContain('blocked_clients:1'),
     );
-    expect(await master.command('GET', 'stock')).toBe('9');
+    expect([await master.command('GET', 'stock'), await scriptRuns(master)]).toEqual(['9', 2]);
     expect(acknowledged).not.toHaveBeenCalled();
 
     master.process.kill('SIGKILL');

@@ -93,6 +93,7 @@ test('the queue recipe rejects no job while a replica restarts, and loses none i
 
 interface Recipe {
   readonly sendLetter: (to: string, id: string) => Promise<unknown>;
+  readonly resending: Pick<Redis, 'incr'>;
   readonly worker: Worker;
 }
 
@@ -107,14 +108,22 @@ const withIdleWorker = (code: string): string =>
 async function workWithoutReplicas(
   library: Library,
   run: (line: string) => unknown,
+  client: 'new' | 'used' = 'used',
 ): Promise<{ cluster: Cluster; master: ClusterNode; reconnect: () => Promise<void> }> {
   const cluster = await startCluster({ replicas: 2, sentinels: 1, downAfterMs: 3000 });
   onTestFinished(() => cluster.stop());
   const master = await cluster.master();
-  const { sendLetter, worker } = (await loadRecipe(cluster, library, 'queue', withIdleWorker)) as Recipe;
+  const { sendLetter, resending, worker } = (await loadRecipe(
+    cluster,
+    library,
+    'queue',
+    withIdleWorker,
+  )) as Recipe;
   vi.spyOn(console, 'log').mockImplementation(run);
   onTestFinished(() => worker.close(true));
   for (const letter of letters) await sendLetter(letter, letter);
+  // Only the first write of a connection checks the replicas.
+  if (client === 'used') await resending.incr('first');
   const reconnect = await cutOffReplicas(cluster, master);
   void worker.run();
   return { cluster, master, reconnect };
@@ -123,6 +132,10 @@ async function workWithoutReplicas(
 /** Resolves when the master has given the worker a job, and the worker keeps waiting for a replica. */
 async function untilFetched(master: ClusterNode): Promise<void> {
   await eventually(async () => expect(await master.command('LLEN', 'bull:letters:active')).toBe(1), wait);
+  await untilWaiting(master);
+}
+
+async function untilWaiting(master: ClusterNode): Promise<void> {
   await master.command('CONFIG', 'RESETSTAT');
   await eventually(
     async () => expect(await master.command('INFO', 'commandstats')).toContain('cmdstat_wait'),
@@ -147,21 +160,13 @@ describe.each(libraries)("with %s, the recipe's worker", { timeout: 120_000 }, (
     expect(started).toEqual(lines);
   });
 
-  test('runs a job that the restarts of other workers have stalled', async () => {
-    await using cluster = await startCluster({ replicas: 1, sentinels: 1 });
-    const master = await cluster.master();
-    const { sendLetter, worker } = (await loadRecipe(cluster, library, 'queue', withIdleWorker)) as Recipe;
-    const log = vi.spyOn(console, 'log').mockReturnValue();
-    await sendLetter('a', 'a');
-    // Three workers have taken the job and stopped, and BullMQ has counted two of those stalls.
-    await master.command('RPOPLPUSH', 'bull:letters:wait', 'bull:letters:active');
-    await master.command('SADD', 'bull:letters:stalled', 'id-a');
-    await master.command('HSET', 'bull:letters:id-a', 'stc', 2);
-    const outcome = new Promise((resolve) => worker.on('completed', resolve).on('failed', resolve));
-    void worker.run();
-    await outcome;
-    await worker.close();
-    expect(log).toHaveBeenCalledWith('to a');
+  test('takes no job if it starts without a replica, so that a restart stalls none', async () => {
+    const { master, reconnect } = await workWithoutReplicas(library, () => {}, 'new');
+    await untilWaiting(master);
+    expect(await master.command('LLEN', 'bull:letters:active')).toBe(0);
+
+    await reconnect();
+    await untilCompleted(master);
   });
 
   test('runs each job once if a crash loses the start of the first', async () => {
