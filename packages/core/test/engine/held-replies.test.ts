@@ -157,3 +157,15 @@ test('the size of the held replies is known without reading each of them', () =>
   pipeline.receive('');
   expect(heldBackBytes(main)).toBe(0);
 });
+
+test('a message behind the held replies of a transaction survives a move', () => {
+  const pipeline = new Pipeline({ durable: { replicas: 1, timeoutMs: 500 } });
+  const message = resp('>3|$7|message|$1|c|$1|x');
+  pipeline.send(['HELLO 3', 'SUBSCRIBE c']);
+  pipeline.receive(resp('%0|>3|$9|subscribe|$1|c|:1'));
+  pipeline.send(['INCR a', 'MULTI', 'INCR a', 'EXEC']);
+  expect(pipeline.receive(resp(':1|+OK|+QUEUED|*1|:2') + message)).toBe('');
+  move(pipeline);
+  pipeline.pass(3000);
+  expect(pipeline.receive('')).toContain(message);
+});

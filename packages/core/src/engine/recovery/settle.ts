@@ -1,4 +1,5 @@
 import { sameAddress, type NodeAddress } from '../../address.ts';
+import type { CommandKind } from '../../commands/table.ts';
 import { debug } from '../../debug.ts';
 import { isUnconfirmed } from '../confirming.ts';
 import { isDrained, type Connection } from '../connection.ts';
@@ -24,6 +25,19 @@ interface SettleOptions extends Findings, RequeueOptions {
   readonly mayContinue: boolean;
   readonly hasTimedOut?: boolean;
 }
+
+/** The kinds of commands that change neither which pushes arrive, nor their protocol. */
+const pushesMayOvertake: ReadonlySet<CommandKind> = new Set([
+  'data',
+  'scan',
+  'script',
+  'wait',
+  'multi',
+  'exec',
+  'discard',
+  'watch',
+  'unwatch',
+]);
 
 export function hasUnknownOutcome(engine: Engine, main: Connection, findings: Findings): boolean {
   return outcomesOf(unsettled(main), evidenceOf(engine, main, findings)).some(isInDoubt);
@@ -183,7 +197,7 @@ function evidenceOf(
 /** A push that follows a subscription must not overtake its confirmation, and is dropped. */
 function deliverPushes(engine: Engine, { reader }: Connection): void {
   for (const reply of reader.messages.takeAll()) {
-    if (reply.exchange && reply.exchange.sent.command.kind !== 'data') return;
+    if (reply.exchange && !pushesMayOvertake.has(reply.exchange.sent.command.kind)) return;
     if (!reply.exchange && reply.isComplete) deliver(engine, reply);
   }
 }
