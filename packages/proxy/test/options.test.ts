@@ -56,6 +56,22 @@ describe('with `durable`', () => {
     expect(await replica.command('GET', 'confirmed')).toBe('1');
   });
 
+  it('a pop whose timeout has expired during the check of the replicas takes no item', async () => {
+    const proxy = await startTestProxy({ durable: true });
+    using client = await connectRedis(portOf(proxy.address));
+    await cluster.freeze(replica);
+    onTestFinished(() => cluster.thaw(replica));
+    await master.command('CONFIG', 'RESETSTAT');
+    const popped = client.command('BLPOP', 'abandoned', 0.01);
+    // The second WAIT follows one of 100 ms.
+    await eventually(async () =>
+      expect(await master.command('INFO', 'commandstats')).toMatch(/cmdstat_wait:calls=2/),
+    );
+    await master.command('RPUSH', 'abandoned', 'item');
+    await cluster.thaw(replica);
+    expect([await popped, await master.command('LLEN', 'abandoned')]).toEqual([null, 1]);
+  });
+
   it('a write that no replica confirms gets IN_DOUBT, and the connection stays usable', async () => {
     const proxy = await startTestProxy({ durable: { timeoutMs: 50 } });
     using client = await connectRedis(portOf(proxy.address));

@@ -21,6 +21,8 @@ const maxCommandBytes = 1024 ** 3;
 /** More than a stream buffers of a reply that flows normally. */
 const freeReplyBytes = 512 * 1024;
 const lingerMs = 1000;
+/** ioredis allows 100 ms. */
+const blockingGraceMs = 50;
 
 /** Connects one client's socket to a failover stream, within the proxy's memory limit. */
 export class ClientConnection {
@@ -39,6 +41,8 @@ export class ClientConnection {
     const stream = (this.#stream = createAdapterStream(resolver, {
       role,
       ...(role === 'master' && { durable: settings.durable, readReplicas: settings.readReplicas }),
+      // A client may give up on a blocking pop that waits for the replicas, and keep its connection.
+      blockingGraceMs: settings.durable ? blockingGraceMs : undefined,
       database: 0,
       inFlight: 'close',
       masterTimeoutMs: settings.waitMs,
