@@ -98,12 +98,21 @@ test('a waiting write counts for its resolver until its stream closes', async ()
   expect(replicaWaitMs(resolver)).toBe(0);
 });
 
-test('the write of a client with a timeout does not count', async () => {
-  const redis = ioredis(createRedis(resolver, { durable: true }));
-  void redis.incr('a').catch(() => {});
-  await eventually(() => expect(describeReplicaShortage(resolver)).toMatch(/waiting: 0 of 1 replicas/));
-  expect(replicaWaitMs(resolver)).toBe(0);
-});
+test.each([
+  [10_000, 1000, false],
+  [15_000, 15_000, false],
+  [86_400_000, 15_000, true],
+])(
+  'the write of a client with a timeout of %i ms counts towards a limit of %i ms: %s',
+  async (timeoutMs, limitMs, counts) => {
+    const own = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+    onTestFinished(() => own.close());
+    const redis = ioredis(createRedis(own, { durable: { timeoutMs } }));
+    void redis.incr('a').catch(() => {});
+    await eventually(() => expect(describeReplicaShortage(own)).toMatch(/waiting: 0 of 1 replicas/));
+    expect(replicaWaitMs(own, limitMs) > 0).toBe(counts);
+  },
+);
 
 test('a socket timeout that ends each connection during its check does not keep a write waiting', async () => {
   const options = { durable: { timeoutMs: 1000 }, socketTimeout: 1200 };

@@ -1,6 +1,7 @@
 import { now } from '../clock.ts';
 import { shared } from '../cross-copy.ts';
 import { mainConnection, type Engine } from '../engine/state.ts';
+import { defaultDurableTimeoutMs } from '../options/client.ts';
 import type { Resolver } from '../resolver/types.ts';
 
 /** A shorter wait is usual for a replica that is far away. */
@@ -18,10 +19,16 @@ export function trackReplicaWaits(resolver: Resolver, engine: Engine): () => voi
   return () => void all.delete(engine);
 }
 
-/** For how long the resolver's durable clients without a timeout have been waiting for replicas. 0 if none is. */
-export function replicaWaitMs(resolver: Resolver): number {
-  const unlimited = enginesOf(resolver).filter(({ options }) => options.durable?.timeoutMs === Infinity);
-  return unlimited.reduce((longest, engine) => Math.max(longest, waitMsOf(engine)), 0);
+/**
+ * For how long the resolver's durable clients have been waiting for replicas, or 0. Only those count whose timeout is longer
+ * than `limitMs` and the default, because the others soon get an error.
+ */
+export function replicaWaitMs(resolver: Resolver, limitMs: number = 0): number {
+  const minTimeoutMs = Math.max(limitMs, defaultDurableTimeoutMs);
+  const counted = enginesOf(resolver).filter(
+    ({ options }) => (options.durable?.timeoutMs ?? 0) > minTimeoutMs,
+  );
+  return counted.reduce((longest, engine) => Math.max(longest, waitMsOf(engine)), 0);
 }
 
 /** Says why the writes of one of the resolver's durable clients wait, or have just been rejected. */
