@@ -7,7 +7,7 @@ export interface CheckFacts {
   /** How long this check, and the whole shortage, have lasted. */
   readonly waitedMs: number;
   readonly shortageMs: number;
-  /** The reply to `INFO replication`, which may be an error. */
+  /** The reply to `INFO replication` after its first `WAIT`, which may be an error. */
   readonly info: string;
 }
 

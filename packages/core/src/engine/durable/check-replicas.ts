@@ -23,7 +23,12 @@ import type { Durability } from './state.ts';
  * timed out, writes stay queued until the replicas have confirmed a no-op.
  */
 
-/** How many of the requests can be sent without a check. A pipeline waits as a whole if it can, so that a timeout withdraws it. */
+interface Check extends RepeatedWait {
+  /** Queried only once, because before Redis 7.2 any command makes the next `WAIT` wait for a later offset. */
+  info: string | undefined;
+}
+
+/** How many of the requests can be sent before a check. */
 export function countBeforeCheck(connection: Connection, requests: readonly Request[]): number {
   const { durability } = connection;
   if (durability.kind === 'confirmed') return requests.length;
@@ -32,17 +37,11 @@ export function countBeforeCheck(connection: Connection, requests: readonly Requ
     needsReplicas(request) && (!durability.checked?.has(request) || needsLookup(connection, request));
   const first = requests.findIndex(isUnchecked);
   if (first === -1) return requests.length;
-  if (!acceptsInternal({ session: connection.reader.predict() }))
-    return (
-      requests.findIndex(({ command: { kind } }) => kind === 'exec' || kind === 'discard') + 1 ||
-      requests.length
-    );
-  // The check must run as the same user as the write.
-  return (
-    requests
-      .slice(0, first)
-      .findLastIndex(({ command: { kind } }) => kind === 'setting' || kind === 'reset') + 1
+  if (acceptsInternal({ session: connection.reader.predict() })) return first;
+  const endOfTransaction = requests.findIndex(
+    ({ command: { kind } }) => kind === 'exec' || kind === 'discard',
   );
+  return endOfTransaction === -1 ? requests.length : endOfTransaction + 1;
 }
 
 /** `requests` are the first in the queue. */
@@ -52,19 +51,20 @@ export function beginCheck(
   options: ParsedDurable,
   requests: readonly Request[],
 ): void {
-  const wait: RepeatedWait = {
+  const check: Check = {
     engine,
     connection,
     options,
     waitedMs: 0,
-    onOutcome: (outcome) => onOutcome(wait, outcome),
+    info: connection.denied.has('info') ? '' : undefined,
+    onOutcome: (outcome) => onOutcome(check, outcome),
   };
   const draft = beginBatch(engine, connection);
   connection.durability = { kind: 'checking', since: engine.now };
   for (const request of requests) lookUp(draft, request);
   if (!connection.denied.has('publish'))
     addInternal(draft, replicatedNoOp, (text) => checkNoOpPermission(draft, text));
-  addInternal(draft, ...nextWait(wait, shortWaitMs));
+  addInternal(draft, ...nextWait(check, shortWaitMs));
   writeBatch(draft, 0);
 }
 
@@ -75,35 +75,37 @@ function needsReplicas(request: Request): boolean {
   return (effect === 'write' || kind === 'multi') && !request.retry?.reply;
 }
 
-function onOutcome(wait: RepeatedWait, outcome: WaitOutcome): void {
-  const { engine, connection } = wait;
-  if (outcome.kind === 'confirmed') return endCheck(wait, { kind: 'confirmed' });
+function onOutcome(check: Check, outcome: WaitOutcome): void {
+  const { engine, connection } = check;
+  if (outcome.kind === 'confirmed') return endCheck(check, { kind: 'confirmed' });
   // The writes get the same error, or their own `WAIT` reports it.
-  if (outcome.kind === 'failed') return endCheck(wait, { kind: 'unknown', checked: queuedRequests(engine) });
-  if (!isStillNeeded(wait)) return endCheck(wait, { kind: 'lacking' });
-  if (connection.denied.has('info')) return afterTimeout(wait, outcome, '');
-  sendInternal(engine, connection, ['INFO', 'replication'], (info) => afterTimeout(wait, outcome, info));
+  if (outcome.kind === 'failed') return endCheck(check, { kind: 'unknown', checked: queuedRequests(engine) });
+  if (!isStillNeeded(check)) return endCheck(check, { kind: 'lacking' });
+  if (check.info !== undefined) return afterTimeout(check, outcome, check.info);
+  sendInternal(engine, connection, ['INFO', 'replication'], (info) =>
+    afterTimeout(check, outcome, (check.info = info)),
+  );
 }
 
-function afterTimeout(wait: RepeatedWait, { wanted, shortage }: TimedOut, info: string): void {
-  if (!isStillNeeded(wait)) return endCheck(wait, { kind: 'lacking' });
-  const { engine, options, waitedMs } = wait;
+function afterTimeout(check: Check, { wanted, shortage }: TimedOut, info: string): void {
+  if (!isStillNeeded(check)) return endCheck(check, { kind: 'lacking' });
+  const { engine, options, waitedMs } = check;
   const shortageMs = engine.now - shortage.since;
   const decision = decideAfterTimeout({ timeoutMs: options.timeoutMs, wanted, waitedMs, shortageMs, info });
-  if (decision.action === 'wait') return repeat(wait, shortage, decision.leftMs);
-  endCheck(wait, {
+  if (decision.action === 'wait') return repeat(check, shortage, decision.leftMs);
+  endCheck(check, {
     kind: decision.action === 'send' ? 'unknown' : 'lacking',
     checked: queuedRequests(engine),
   });
 }
 
 /** In a hold, the writes wait for its end. They may also have timed out. */
-function isStillNeeded(wait: RepeatedWait): boolean {
-  const { engine, connection } = wait;
-  return canRepeat(wait) && connection.traffic === 'flowing' && engine.requests.head.some(needsReplicas);
+function isStillNeeded(check: Check): boolean {
+  const { engine, connection } = check;
+  return canRepeat(check) && connection.traffic === 'flowing' && engine.requests.head.some(needsReplicas);
 }
 
-function endCheck({ engine, connection }: RepeatedWait, durability: Durability): void {
+function endCheck({ engine, connection }: Check, durability: Durability): void {
   connection.durability = durability;
   engine.requests.backdateBlocking();
 }

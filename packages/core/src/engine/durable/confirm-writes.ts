@@ -17,6 +17,7 @@ import {
   type TimedOut,
   type WaitOutcome,
 } from './repeated-wait.ts';
+import type { Durability } from './state.ts';
 
 /* A `WAIT` follows the writes of a durable client, and their replies are held back until it has decided. */
 
@@ -87,13 +88,19 @@ function addWait(draft: Draft, writes: readonly Exchange[], options: ParsedDurab
 function onOutcome(group: Group, outcome: WaitOutcome): void {
   const { engine, connection, result } = group;
   if (engine.inherited === 'writes in doubt') engine.inherited = 'session';
-  if (outcome.kind !== 'failed' && connection.durability.kind !== 'checking')
-    connection.durability = { kind: outcome.kind === 'confirmed' ? 'confirmed' : 'lacking' };
+  connection.durability = durabilityAfter(group, outcome);
   if (result.confirmation.status !== 'pending') return;
   if (outcome.kind === 'confirmed') result.confirmation = { status: 'confirmed' };
   else if (outcome.kind === 'failed')
     result.confirmation = { status: 'failed', reason: `WAIT failed: ${outcome.error}` };
   else afterTimeout(group, outcome);
+}
+
+function durabilityAfter({ connection: { durability }, writes }: Group, outcome: WaitOutcome): Durability {
+  if (outcome.kind === 'failed' || durability.kind === 'checking') return durability;
+  if (outcome.kind === 'confirmed') return { kind: 'confirmed' };
+  // While the master refuses the writes itself, the rest of the queue needs no further check.
+  return durability.kind === 'unknown' && !writes.some(acknowledgesWrite) ? durability : { kind: 'lacking' };
 }
 
 function afterTimeout(group: Group, { count, wanted, shortage }: TimedOut): void {

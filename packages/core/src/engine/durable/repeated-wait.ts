@@ -16,6 +16,9 @@ export const shortWaitMs = 100;
 /** Before Redis 7.2, a repetition also waits for later writes of other clients. A lagging replica would never satisfy short ones. */
 const maxRepetitionMs = defaultDurableTimeoutMs;
 
+/** An idle client does not learn that the replicas were back, so a shortage that it has not seen for this long is over. */
+const shortageExpiryMs = 60_000;
+
 export type WaitOutcome =
   | { readonly kind: 'confirmed' }
   | { readonly kind: 'failed'; readonly error: string }
@@ -92,13 +95,10 @@ function recordShortage(
   wanted: number,
 ): Shortage {
   const reason = `${count} of ${wanted} replicas confirm writes`;
-  const server = connection.peer?.server;
-  engine.shortage ??= {
-    server,
-    since: engine.now - waitedMs,
-    reason,
-    rejectedAt: -Infinity,
-    hasWarned: false,
-  };
-  return Object.assign(engine.shortage, { reason });
+  const since = engine.now - waitedMs;
+  if (!engine.shortage || since - engine.shortage.lastAt > shortageExpiryMs) {
+    const server = connection.peer?.server;
+    engine.shortage = { server, since, lastAt: since, reason, rejectedAt: -Infinity, hasWarned: false };
+  }
+  return Object.assign(engine.shortage, { reason, lastAt: engine.now });
 }

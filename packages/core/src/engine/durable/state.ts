@@ -23,6 +23,8 @@ export type Durability =
 export interface Shortage {
   readonly server: string | undefined;
   readonly since: number;
+  /** When the last `WAIT` timed out. */
+  lastAt: number;
   /** Such as "0 of 1 replicas confirm writes". */
   reason: string;
   /** When a write last got an error because of it. */

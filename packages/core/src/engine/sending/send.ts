@@ -55,8 +55,9 @@ function sendToMaster(engine: Engine): boolean {
 /** Moves the requests that must wait for a check of the replicas back to the queue. Returns whether that check has begun. */
 function deferUnchecked(engine: Engine, connection: Connection, requests: Request[]): boolean {
   const { durable } = engine.options;
-  const count = durable ? countBeforeCheck(connection, requests) : requests.length;
-  if (!durable || count === requests.length) return false;
+  if (!durable || engine.facts.mayExitSoon()) return false;
+  const count = countBeforeCheck(connection, requests);
+  if (count === requests.length) return false;
   const deferred = requests.splice(count);
   engine.requests.requeue(deferred);
   if (count === 0) beginCheck(engine, connection, durable, deferred);

@@ -9,22 +9,27 @@ const refusal =
   '-NOREPLICAS Not enough good replicas to write. The command has not run, because 0 of 1 replicas confirm writes. ' +
   'Check the replicas and the `durable` option.';
 
+const byMaster = '-NOREPLICAS Not enough good replicas to write.';
+
 const opened = `open A
       connected`;
 
-/** A `WAIT` of the check finds no replica. The first one follows a no-op. */
-const timeOut = (ms: number, info = 'replicas(0)', name = 'A'): string => `pass ${ms}
-    ${name}: ${ms === 100 ? ':0|' : ''}:0
+/** The first `WAIT` of a check finds no replica. */
+const firstTimeout = (info = 'replicas(0)', name = 'A'): string => `pass 100
+    ${name}: :0|:0
       to ${name}: INFO
     ${name}: ${info}`;
+
+const laterTimeout = (ms: number, name = 'A'): string => `pass ${ms}
+    ${name}: :0`;
 
 /** The first write has been refused, after both timeouts. */
 const afterRefusal = `${opened}
     client: SET a 1
       to A: ${check}
-    ${timeOut(100)}
+    ${firstTimeout()}
       to A: WAIT 1 900
-    ${timeOut(900)}
+    ${laterTimeout(900)}
       to A: PING
     A: +PONG
       to client: ${refusal}`;
@@ -35,16 +40,16 @@ test.each<[title: string, options: TestOptions, history: string]>([
     limited,
     `
     ${opened}
-    client: GET a
+    client: GET a, SET a 1
       to A: GET a
-    client: GET b, SET a 1
       to A: ${check}
     client: GET c
-    A: $-1|:0|:1
-      to A: GET b, SET a 1, GET c, PUBLISH, WAIT 1 500
+    A: $-1
       to client: $-1
-    A: $-1|+OK|$-1|:0|:1
-      to client: $-1|+OK|$-1
+    A: :0|:1
+      to A: SET a 1, GET c, PUBLISH, WAIT 1 500
+    A: +OK|$-1|:0|:1
+      to client: +OK|$-1
     client: SET a 2
       to A: SET a 2, PUBLISH, WAIT 1 500`,
   ],
@@ -60,7 +65,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: SET a 2, GET a
       to A: ${check}
     client: BLPOP q 0
-    ${timeOut(100)}
+    ${firstTimeout()}
       to A: PING, GET a
       to A: PING
     A: +PONG|$-1|+PONG
@@ -82,7 +87,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     A: +OK|:0|:0
       to A: ${check}
       to client: -IN_DOUBT
-    ${timeOut(100)}
+    ${firstTimeout()}
       to A: WAIT 1 400`,
   ],
   [
@@ -92,7 +97,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     ${afterRefusal}
     client: SET a 2
       to A: ${check}
-    ${timeOut(100, 'replicas(1)')}
+    ${firstTimeout('replicas(1)')}
       to A: WAIT 1 400`,
   ],
   [
@@ -109,8 +114,28 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved
     client: SET a 2
       to A2: ${check}
-    ${timeOut(100, 'replicas(0)', 'A2')}
+    ${firstTimeout('replicas(0)', 'A2')}
       to A2: PING`,
+  ],
+  [
+    'a shortage that the client has not seen for a minute is over',
+    limited,
+    `
+    ${afterRefusal}
+    pass 60001
+    client: SET a 2
+      to A: ${check}
+    ${firstTimeout()}
+      to A: WAIT 1 900`,
+  ],
+  [
+    'after a signal, the first write cannot wait for a check',
+    limited,
+    `
+    ${opened}
+    set mayExitSoon
+    client: SET a 1
+      to A: SET a 1, PUBLISH, WAIT 1 100`,
   ],
   [
     'a move does not wait for the check, and the new master gets two timeouts',
@@ -126,7 +151,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     open B
       moved
       to B: ${check}
-    ${timeOut(100, 'replicas(0)', 'B')}
+    ${firstTimeout('replicas(0)', 'B')}
       to B: WAIT 1 900`,
   ],
   [
@@ -160,12 +185,12 @@ test.each<[title: string, options: TestOptions, history: string]>([
     ${opened}
     client: SET a 1
       to A: ${check}
-    ${timeOut(100)}
+    ${firstTimeout()}
       to A: WAIT 1 10000
-    ${timeOut(10_000)}
+    ${laterTimeout(10_000)}
       warning
       to A: WAIT 1 10000
-    ${timeOut(10_000)}
+    ${laterTimeout(10_000)}
       to A: WAIT 1 10000
     A: :1
       to A: SET a 1, PUBLISH, WAIT 1 100`,
@@ -177,23 +202,27 @@ test.each<[title: string, options: TestOptions, history: string]>([
     ${opened}
     client: SET a 1
       to A: ${check}
-    ${timeOut(100)}
+    ${firstTimeout()}
       to A: WAIT 1 10000
-    ${timeOut(10_000)}
+    ${laterTimeout(10_000)}
       to A: WAIT 1 9900`,
   ],
   [
-    'a master with min-replicas-to-write refuses by itself',
+    'a master with min-replicas-to-write refuses the whole queue by itself',
     unlimited,
     `
     ${opened}
-    client: SET a 1
+    client: SET a 1, BLPOP q 0
       to A: ${check}
-    ${timeOut(100, 'refusing()')}
+    ${firstTimeout('refusing()')}
       to A: SET a 1, PUBLISH, WAIT 1 100
-    A: -NOREPLICAS Not enough good replicas to write.|:0|:0
+    A: ${byMaster}|:0|:0
       suspect A
-      to client: -NOREPLICAS Not enough good replicas to write.
+      to A: BLPOP q 0, PUBLISH, WAIT 1 100
+      to client: ${byMaster}
+    A: ${byMaster}|:0|:0
+      suspect A
+      to client: ${byMaster}
     client: SET a 2
       to A: ${check}`,
   ],
@@ -212,12 +241,12 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: ${check}`,
   ],
   [
-    'the check follows AUTH',
+    'a handshake in front of the write does not wait, and the check runs as its user',
     limited,
     `
     ${opened}
-    client: AUTH secret, GET a, SET a 1
-      to A: AUTH secret
+    client: HELLO 3 AUTH app secret, SUBSCRIBE c, SET a 1
+      to A: HELLO 3 AUTH app secret, SUBSCRIBE c
       to A: ${check}`,
   ],
   [
@@ -227,7 +256,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     ${afterRefusal}
     client: MULTI
       to A: ${check}
-    ${timeOut(100)}
+    ${firstTimeout()}
       to A: MULTI
     A: +OK
       to client: +OK
@@ -246,13 +275,15 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: COMMAND INFO checked.set, ${check}
     client: CHECKED.GET a
     A: *1|*3|$11|checked.set|:2|*1|+write
-    ${timeOut(100)}
+    ${firstTimeout()}
+      to A: PING
       to A: COMMAND INFO checked.get, ${check}
-    A: *1|*3|$11|checked.get|:2|*1|+readonly
-    ${timeOut(100)}
-      to A: PING, CHECKED.GET a
-    A: +PONG|:1
-      to client: ${refusal}|:1`,
+    A: +PONG|*1|*3|$11|checked.get|:2|*1|+readonly
+      to client: ${refusal}
+    A: :0|:0
+      to A: CHECKED.GET a
+    A: :1
+      to client: :1`,
   ],
   [
     'a write that may have run before stays in doubt',
@@ -272,9 +303,9 @@ test.each<[title: string, options: TestOptions, history: string]>([
     open B
       moved
       to B: ${check}
-    ${timeOut(100, 'replicas(0)', 'B')}
+    ${firstTimeout('replicas(0)', 'B')}
       to B: WAIT 1 900
-    ${timeOut(900, 'replicas(0)', 'B')}
+    ${laterTimeout(900, 'B')}
       to B: PING, PING
     B: +PONG|+PONG
       to client: -IN_DOUBT|${refusal}`,
@@ -291,7 +322,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     ${opened}
     client: BLPOP q 0.2
       to A: ${check}
-    ${timeOut(100)}
+    ${firstTimeout()}
       to A: WAIT 1 900
     pass 500
     A: :1
@@ -307,7 +338,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: SET a 1
       to A: ${check}
     end
-    ${timeOut(100)}
+    ${firstTimeout()}
       to A: WAIT 1 10000
     pass 399
     pass 1
