@@ -71,6 +71,15 @@ it.each<[string, Rules, string]>([
   expect(exitCode).toBe(1);
 });
 
+it.each<[string, Rules, boolean]>([
+  ['only on the candidate', [old, `${old} off`, old], true],
+  ['everywhere', ['off', 'off', 'off'], false],
+  ['on the candidate, and missing on the other replica', [old, `${old} off`, null], false],
+])('a refusal suggests --to only if that can help: the user is disabled %s', async (_, rules, helps) => {
+  const { exitCode, stdout } = await dryRun(rules, '--json');
+  expect([exitCode, stdout.includes('--to')]).toEqual([1, helps]);
+});
+
 it.each<[string, Rules]>([
   ['the users are the same', [old, old, old]],
   ['every node has both passwords', [both, '>new-secret >old-secret', both]],
@@ -128,7 +137,13 @@ it("the manual's check before SENTINEL FAILOVER fails if any replica lacks a pas
 });
 
 it('--yes does not skip the refusal', async () => {
-  const { exitCode, stdout } = await runWith([both, old, old], 'switchover', '--yes');
+  const { exitCode, stdout } = await runWith(
+    [both, old, both],
+    'switchover',
+    '--yes',
+    '--to',
+    candidate.address,
+  );
   expect(stdout).toMatch(/Nothing was changed[^]*'app'[^]*--to[^]*Pass --force/);
   expect(exitCode).toBe(1);
   expect(await master.role()).toBe('master');

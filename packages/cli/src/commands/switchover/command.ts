@@ -113,7 +113,8 @@ async function preflight(
   if (decision.kind === 'stop') return decision;
   const { candidate } = decision.plan;
   const { blockers, others } = findingsFor(snapshot, candidate);
-  if (blockers.length > 0 && !force) return { ...stop(blockers.map(describeBlocker)), isForceable: true };
+  if (blockers.length > 0 && !force)
+    return { ...stop(blockers.map((one) => describeBlocker(one, snapshot))), isForceable: true };
   const findings = [...blockers, ...others].filter(({ rule }) => rule !== 'second-address');
   const warnings = [
     ...findings.map(({ what }) => what),

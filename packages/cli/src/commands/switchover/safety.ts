@@ -3,7 +3,7 @@ import { clientUsers } from '../../diagnosis/rules/client-users.ts';
 import { rules } from '../../diagnosis/rules/index.ts';
 import { nodeSettings } from '../../diagnosis/rules/node-settings.ts';
 import { type Diagnosis, runRules } from '../../diagnosis/run-rules.ts';
-import { masterOf, type Snapshot } from '../../snapshot/snapshot.ts';
+import { masterOf, priorityOf, replicasOf, type Snapshot } from '../../snapshot/snapshot.ts';
 import { isSameAddress } from './capabilities.ts';
 
 export interface Findings {
@@ -30,8 +30,17 @@ export function findingsFor(snapshot: Snapshot, candidate: NodeAddress): Finding
   return { blockers: findings.filter(isBlocker), others: findings.filter((one) => !isBlocker(one)) };
 }
 
-export function describeBlocker({ rule, what, todo }: Diagnosis): string {
-  return `${what} ${todo}${rule === clientUsers.name ? ' You can also choose another replica with --to.' : ''}`;
+export function describeBlocker({ rule, what, todo }: Diagnosis, snapshot: Snapshot): string {
+  const canChoose = rule === clientUsers.name && hasReplicaForClients(snapshot);
+  return `${what} ${todo}${canChoose ? ' You can also choose another replica with --to.' : ''}`;
+}
+
+/** Whether a replica that can be promoted is known to have no problem with the clients' users. */
+function hasReplicaForClients(snapshot: Snapshot): boolean {
+  const problems = clientUsers.check(snapshot).filter(({ severity }) => severity === 'problem');
+  return replicasOf(snapshot)
+    .filter((node) => node.users.size > 0 && priorityOf(snapshot, node) !== '0')
+    .some(({ address }) => !problems.some(({ about }) => about.includes(formatAddress(address))));
 }
 
 function isBlockingProblem({ rule, severity }: Diagnosis): boolean {
