@@ -21,7 +21,7 @@ test("the master's name is quoted in every command that a finding shows", () => 
 });
 
 test("a user's name is quoted", () => {
-  const user = { isEnabled: true, passwords: 'nopass', permissions: new Set<string>() } as const;
+  const user = { isEnabled: true, passwords: new Set(['hash']), permissions: new Set<string>() };
   const snapshot = healthySnapshot(
     nodes({ '10.0.0.1': { clientUsers: [name], users: new Map([[name, user]]) } }),
   );

@@ -20,10 +20,13 @@ export function compareUser(
   if (!ours) return undefined;
   if (!theirs) return { kind: 'missing', onlyOnMaster: [], onlyOnReplica: [] };
   const isComparable = hasSameVersion(master, replica);
-  const onlyOnMaster = isComparable ? extraPermissions(ours, theirs) : [];
+  // A connection has the default user until it logs in, so CLIENT LIST does not prove that a disabled one has clients.
+  const hasClients = name !== 'default' || ours.isEnabled;
+  const masterLogins = hasClients ? [] : extraLogins(ours, theirs);
+  const onlyOnMaster = isComparable ? [...masterLogins, ...extraPermissions(ours, theirs)] : [];
   const onlyOnReplica = isComparable ? [...extraLogins(theirs, ours), ...extraPermissions(theirs, ours)] : [];
   const isDifferent = onlyOnMaster.length + onlyOnReplica.length > 0;
-  const kind = rejection(ours, theirs) ?? (isDifferent ? 'other' : undefined);
+  const kind = (hasClients ? rejection(ours, theirs) : undefined) ?? (isDifferent ? 'other' : undefined);
   return kind && { kind, onlyOnMaster, onlyOnReplica };
 }
 

@@ -14,8 +14,6 @@ import type { ConnectionFailure } from './snapshot.ts';
 export interface ClientList {
   /** The ACL users of all connections. */
   readonly users: readonly string[];
-  /** The same, without the connections that may not have logged in yet. */
-  readonly loggedInUsers: readonly string[];
   readonly sentinelUsers: readonly string[];
   readonly hasBlockedPublish: boolean;
   readonly deniedCommands: readonly string[];
@@ -27,7 +25,6 @@ export type ClientListReader = (servers: Servers, member: Member, signal: AbortS
 
 export const emptyClientList: ClientList = {
   users: [],
-  loggedInUsers: [],
   sentinelUsers: [],
   hasBlockedPublish: false,
   deniedCommands: [],
@@ -42,7 +39,6 @@ export const readClientList: ClientListReader = async (servers, { kind, address 
   const rows = clientRows(reply);
   return {
     users: usersOf(rows),
-    loggedInUsers: usersOf(rows.filter((row) => !mayBeLoggingIn(row))),
     sentinelUsers: sentinelUsers(rows),
     hasBlockedPublish: rows.some((row) => row.get('cmd') === 'publish' && row.get('flags')?.includes('b')),
     deniedCommands: queries.deniedCommands,
@@ -62,11 +58,6 @@ export function sharedClientListReader(): ClientListReader {
 /** The users that sentinels are logged in as. Sentinels give their connections a recognizable name. */
 function sentinelUsers(clients: readonly Row[]): string[] {
   return usersOf(clients.filter((row) => /^sentinel-[0-9a-f]{8}-cmd$/.test(row.get('name') ?? '')));
-}
-
-/** `CLIENT LIST` does not show whether a connection has logged in, but it shows the last command. */
-function mayBeLoggingIn(client: Row): boolean {
-  return client.get('user') === 'default' && ['NULL', 'auth', 'hello'].includes(client.get('cmd') ?? '');
 }
 
 function usersOf(clients: readonly Row[]): string[] {

@@ -6,7 +6,6 @@ import { type ClientList, emptyClientList } from './client-list.ts';
 import { certificateOf, QueryRunner } from './query-runner.ts';
 import { missingPermissionsAtNode } from './missing-permissions.ts';
 import type { NodeSnapshot } from './snapshot.ts';
-import { parseUser } from './users.ts';
 
 const parameters = [
   'aclfile',
@@ -69,8 +68,7 @@ export async function queryNode(
     missingPermissions,
     renamed: parseRenamed(commandInfo ?? null),
     sentinelUsers: clients.sentinelUsers,
-    // A connection has the default user until it logs in, even if that user is disabled.
-    clientUsers: parseUser(defaultUser ?? null)?.isEnabled === false ? clients.loggedInUsers : clients.users,
+    clientUsers: clients.users,
     users: new Map(),
     pingError: ping instanceof ReplyError ? ping.code : undefined,
     writesPaused: areWritesPaused(fields, clients),

@@ -47,21 +47,34 @@ it('a switchover is refused until a connected user that is disabled everywhere i
 
 it('a connection that has not logged in does not count as a client of the disabled default user', async () => {
   await using cluster = await startCluster(options);
-  const [master] = cluster.nodes as Nodes;
-  const { host, port } = master;
+  const [{ host, port }] = cluster.nodes as Nodes;
   const check = async (): Promise<Diagnosis[]> =>
     ofRule('client-users', await findings(cluster, { ...longTimeouts, node: credentials }));
-  await master.command('ACL', 'SETUSER', 'default', 'on', 'nopass', '+@all');
-  using loggedIn = await connectRedis({ host, port });
-  await loggedIn.command('TIME');
   for (const node of cluster.nodes) await node.command('ACL', 'SETUSER', 'default', 'off');
-  expect(await check()).toMatchObject([{ severity: 'problem' }]);
-
-  await master.command('CLIENT', 'KILL', 'USER', 'default');
   using _ = await connectRedis({ host, port });
   using rejected = await connectRedis({ host, port });
   await expect(rejected.command('AUTH', 'app', 'wrong')).rejects.toThrow('WRONGPASS');
+  using healthCheck = await connectRedis({ host, port });
+  await expect(healthCheck.command('PING')).rejects.toThrow('NOAUTH');
   expect(await check()).toEqual([]);
+});
+
+it('a user with nopass is enabled only after it has got a password', async () => {
+  await using cluster = await startCluster(options);
+  const [master] = cluster.nodes as Nodes;
+  using _ = await asApp(master);
+  for (const node of cluster.nodes) await node.command('ACL', 'SETUSER', 'app', 'off', 'nopass');
+  const doctor = async () => unwrapped(await runOn(cluster, 'doctor', '--rule', 'client-users'));
+  const report = await doctor();
+  expect(report).not.toContain('ACL SETUSER');
+  expect(report).toMatch(/give it a password on every node.* run the doctor again/);
+
+  for (const node of cluster.nodes) await node.command('ACL', 'SETUSER', 'app', '>secret');
+  const [, command = ''] = /run (ACL SETUSER .*?) at every node/.exec(await doctor()) ?? [];
+  for (const node of cluster.nodes) await node.command(...command.split(' '));
+  expect(await writeAsApp(master)).toBe('OK');
+  const { host, port } = master;
+  await expect(connectRedis({ host, port, username: 'app', password: 'any' })).rejects.toThrow('WRONGPASS');
 });
 
 it('a user that is disabled on a replica with priority 0 is only a warning', async () => {

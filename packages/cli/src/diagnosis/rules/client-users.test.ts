@@ -19,6 +19,7 @@ const check = (onMaster: User, onReplica: User | null, replica: Partial<NodeSnap
 const passwords = (...hashes: string[]): User => ({ passwords: new Set(hashes) });
 const permissions = (...rules: string[]): User => ({ permissions: new Set(rules) });
 const disabled = { isEnabled: false };
+const nopass: User = { passwords: 'nopass' };
 
 it('a missing password is a problem on a replica with another version too', () => {
   expect(check({}, passwords('other'), { info: info('10.0.0.2', { redis_version: '7.2.4' }) })).toMatchObject(
@@ -48,4 +49,32 @@ it.each<[User, User, string]>([
   const found = check(onMaster, onReplica);
   expect(found.map(({ what }) => what)).toEqual([expect.stringContaining(sentence)]);
   expect(JSON.stringify(found)).not.toContain('hash');
+});
+
+it.each<[string, User, User | null]>([
+  ['is disabled on a replica', nopass, { ...nopass, ...disabled }],
+  ['is missing on a replica', nopass, null],
+  ['is disabled on the master', { ...nopass, ...disabled }, nopass],
+  ['is enabled only on a replica, which alone has nopass', disabled, nopass],
+])('the rules of a user with nopass are not copied if it %s', (_, onMaster, onReplica) => {
+  expect(check(onMaster, onReplica)).toMatchObject([
+    { todo: expect.stringMatching(/^Do not enable/) as string },
+  ]);
+});
+
+it.each<[string, User, User, string[]]>([
+  ['is disabled everywhere', disabled, disabled, []],
+  ['is disabled only on the master', disabled, {}, ['warning']],
+  [
+    'is disabled everywhere, with different passwords',
+    disabled,
+    { ...disabled, ...passwords() },
+    ['warning'],
+  ],
+  ['is disabled only on a replica', {}, disabled, ['problem']],
+])('the default user %s', (_, onMaster, onReplica, severities) => {
+  const node = (user: User) => ({ users: new Map([['default', users(user).get('app') as AclUser]]) });
+  const change = { '10.0.0.1': node(onMaster), '10.0.0.2': node(onReplica), '10.0.0.3': node(onMaster) };
+  const found = clientUsers.check(healthySnapshot(nodes(change)));
+  expect(found.map(({ severity }) => severity)).toEqual(severities);
 });

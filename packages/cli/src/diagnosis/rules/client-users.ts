@@ -29,18 +29,25 @@ interface Fault extends UserDifference {
   readonly user: string;
   readonly isDisabledOnMaster: boolean;
   readonly isPromotable: boolean;
+  /** Whether enabling the user, or copying its rules, could open a node to logins without a password. */
+  readonly mayOpenNode: boolean;
 }
 
 function checkUser(user: string, master: NodeSnapshot, snapshot: Snapshot): Finding[] {
   const isDisabledOnMaster = master.users.get(user)?.isEnabled === false;
   const groups = new Map<string, { fault: Fault; nodes: NodeSnapshot[] }>();
-  for (const node of replicasOf(snapshot).filter((one) => isQueryable(one) && one.users.size > 0)) {
+  const replicas = replicasOf(snapshot).filter((one) => isQueryable(one) && one.users.size > 0);
+  const entries = [master, ...replicas].map(({ users }) => users.get(user));
+  const mayOpenNode =
+    entries.some((one) => one?.passwords === 'nopass') && !entries.every((one) => one?.isEnabled);
+  for (const node of replicas) {
     const difference = compareUser(user, master, node);
     if (!difference) continue;
     const fault = {
       ...difference,
       user,
       isDisabledOnMaster,
+      mayOpenNode,
       isPromotable: priorityOf(snapshot, node) !== '0',
     };
     groups.getOrInsert(JSON.stringify(fault), { fault, nodes: [] }).nodes.push(node);
@@ -84,7 +91,9 @@ function details(fault: Fault, addresses: readonly string[]): string[] {
 }
 
 /** After a failover, the master may be the node with the wrong rules. */
-function advice({ user, kind, isDisabledOnMaster }: Fault): string {
+function advice({ user, kind, isDisabledOnMaster, mayOpenNode }: Fault): string {
+  if (mayOpenNode)
+    return 'Do not enable or copy that user while it has nopass on a node, because anyone could then log in. If these clients need it, give it a password on every node and in the clients, then run the doctor again. Otherwise, move them to another user, or stop them.';
   const name = quote(user, 'redis-cli');
   if (kind === 'disabled' && isDisabledOnMaster)
     return `If these clients still need that user, run ACL SETUSER ${name} on at every node, then ACL SAVE or CONFIG REWRITE. Otherwise, move them to another user, or stop them.`;
