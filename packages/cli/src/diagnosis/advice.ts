@@ -15,6 +15,8 @@ export interface Command {
   readonly args: readonly Arg[];
   /** How long to wait before sending it. */
   readonly afterMs?: number;
+  /** If set, the command is repeated until it gets this reply, so that no later command runs before that. */
+  readonly until?: 'PONG';
   /**
    * Whether the command restores a setting that an earlier command changed. Such a command must run even if another
    * command fails.
@@ -175,5 +177,7 @@ export function formatStep(step: Step): string {
 }
 
 function formatCommands({ commands }: Step): string {
-  return commands.map(formatCommand).join(' and ');
+  return commands
+    .map((one) => `${formatCommand(one)}${one.until ? ` (repeated until ${one.until})` : ''}`)
+    .join(' and ');
 }

@@ -14,11 +14,14 @@ const failing = (host: string, fields: Fields): Partial<NodeSnapshot> => ({
   config: config({ save: '3600 1', 'stop-writes-on-bgsave-error': 'yes' }),
 });
 
+const wait = 'PING (repeated until PONG) at 10.0.0.2:6379';
+const [saveReplica, saveMaster] = [`BGSAVE and ${wait}`, 'BGSAVE at 10.0.0.1:6379'];
+
 it.each<[string, Fields, Fields, string[]]>([
-  ['the snapshots', rdb, rdb, ['SAVE at 10.0.0.2:6379', 'BGSAVE at 10.0.0.1:6379']],
-  ['the append-only files', aof, aof, ['', '']],
-  ['both kinds of file', { ...aof, ...rdb }, { ...aof, ...rdb }, ['SAVE at 10.0.0.2:6379', '']],
-  ['different files', rdb, aof, ['', 'BGSAVE at 10.0.0.1:6379']],
+  ['the snapshots', rdb, rdb, [saveReplica, saveMaster]],
+  ['the append-only files', aof, aof, [wait, '']],
+  ['both kinds of file', { ...aof, ...rdb }, { ...aof, ...rdb }, [saveReplica, '']],
+  ['different files', rdb, aof, [wait, saveMaster]],
 ])('a replica is fixed before the master if %s fail', (_, master, replica, steps) => {
   const change = { '10.0.0.1': failing('10.0.0.1', master), '10.0.0.2': failing('10.0.0.2', replica) };
   const found = runRules(healthySnapshot(nodes(change)), [refusesWrites]);

@@ -2,7 +2,7 @@ import { formatAddress } from '@switchmaster/core';
 import { cannotAppend, cannotSave, hasDiskError } from '../snapshot/disk-errors.ts';
 import { addressesOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot/snapshot.ts';
 import { list, plural } from '../terminal/format.ts';
-import { type Advice, runAt } from './advice.ts';
+import { type Advice, type Command, runAt } from './advice.ts';
 import type { Finding, Severity } from './rule.ts';
 
 /*
@@ -51,18 +51,28 @@ export function checkReplicaDisks(snapshot: Snapshot, severity: Severity): Findi
       severity,
       what: `${plural(replicas, 'Replica', 'Replicas')} ${list(addressesOf(replicas))} cannot write to disk (MISCONF).`,
       why: "Since Redis 7, such a replica crashes at the master's next write, and the sentinels do not promote it.",
-      todo: replicaAdvice(replicas.filter(cannotSave)),
+      todo: replicaAdvice(replicas),
       about: addressesOf(replicas),
     },
   ];
 }
 
-/** Unlike `BGSAVE`, `SAVE` replies only when the snapshot is on disk, so a command that follows it cannot come too early. */
-function replicaAdvice(unsaved: readonly NodeSnapshot[]): Advice | string {
-  if (unsaved.length === 0) return `Fix the disk error. ${logHint} ${retryHint}`;
+/**
+ * `SAVE` would block a replica that the master may need for writes, and it fails at once while the server retries by itself.
+ * `PING` gets `MISCONF` for exactly as long as a write would crash the replica.
+ */
+function replicaAdvice(replicas: readonly NodeSnapshot[]): Advice {
+  const unsaved = replicas.filter(cannotSave);
+  const fix =
+    unsaved.length > 0
+      ? `Fix the disk error, then save a snapshot. ${logHint} A save that is already in progress counts too.`
+      : `Fix the disk error. ${logHint} ${retryHint}`;
   return {
-    text: `Fix the disk error, then save a snapshot. ${logHint} SAVE blocks the replica until it has finished, and must reply with OK.`,
-    commands: runAt(unsaved, ['SAVE']),
+    text: `${fix} The last command waits until the error is gone. If it does not end, check the log again.`,
+    commands: [
+      ...runAt(unsaved, ['BGSAVE']),
+      ...runAt(replicas, ['PING']).map((ping): Command => ({ ...ping, until: 'PONG' })),
+    ],
     preconditions: [],
   };
 }

@@ -1,4 +1,5 @@
 import { mkdir, rm } from 'node:fs/promises';
+import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { assertNoLeaks } from '../doctor-support.ts';
@@ -32,24 +33,54 @@ async function failSnapshot(node: ClusterNode): Promise<string> {
   return file;
 }
 
-it('no replica crashes when writes resume after every snapshot has failed', async () => {
-  const nodeConfig = { save: '3600 1', 'stop-writes-on-bgsave-error': 'yes' };
-  await using cluster = await startCluster({ ...slowSentinels, nodeConfig });
-  const [master, ...replicas] = cluster.nodes as Nodes;
-  await write(master);
-  await master.command('WAIT', 2, 0);
-  const obstacles = await Promise.all(cluster.nodes.map(failSnapshot));
-  await expect(write(master)).rejects.toThrow('MISCONF');
-  const { stdout } = await runOn(cluster, 'doctor');
+const saving = { save: '3600 1', 'stop-writes-on-bgsave-error': 'yes' };
 
-  for (const path of obstacles) await rm(path, { recursive: true });
-  // The master would finish first, unless the commands wait for the replicas.
-  for (const replica of replicas) await replica.command('CONFIG', 'SET', 'rdb-key-save-delay', 900_000);
-  await paste(stdout);
-  await eventually(() => master.command('SET', 'key', 'afterwards'));
-  for (const replica of replicas)
-    await eventually(async () => expect(await replica.command('GET', 'key')).toBe('afterwards'));
-  expect(stdout.match(/^ {2}(master|replica) .* cannot write to disk$/gm)).toHaveLength(3);
+it.each([
+  ['are idle', false],
+  ['are already saving again', true],
+])(
+  'no replica crashes when writes resume after every snapshot has failed, if they %s',
+  async (_, isSaving) => {
+    await using cluster = await startCluster({ ...slowSentinels, nodeConfig: saving });
+    const [master, ...replicas] = cluster.nodes as Nodes;
+    await write(master);
+    await master.command('WAIT', 2, 0);
+    const obstacles = await Promise.all(cluster.nodes.map(failSnapshot));
+    await expect(write(master)).rejects.toThrow('MISCONF');
+    const { stdout } = await runOn(cluster, 'doctor');
+
+    for (const path of obstacles) await rm(path, { recursive: true });
+    // The master would finish first, unless the commands wait for the replicas.
+    for (const replica of replicas) await replica.command('CONFIG', 'SET', 'rdb-key-save-delay', 2_000_000);
+    // A server retries by itself once a save point is due.
+    if (isSaving) for (const replica of replicas) await replica.command('BGSAVE');
+    await paste(stdout);
+    await eventually(() => master.command('SET', 'key', 'afterwards'));
+    for (const replica of replicas)
+      await eventually(async () => expect(await replica.command('GET', 'key')).toBe('afterwards'));
+    expect(stdout.match(/^ {2}(master|replica) .* cannot write to disk$/gm)).toHaveLength(3);
+  },
+);
+
+it.runIf(isRedis7OrLater)('the only replica keeps confirming writes while it saves', async () => {
+  const nodeConfig = { ...saving, 'replica-ignore-disk-write-errors': 'yes' };
+  await using cluster = await startCluster({ ...slowSentinels, replicas: 1, nodeConfig });
+  const [master, replica] = cluster.nodes as Nodes;
+  await write(master);
+  await master.command('WAIT', 1, 0);
+  const obstacle = await failSnapshot(replica);
+  const { stdout } = await runOn(cluster, 'doctor', '--rule', 'refuses-writes');
+
+  await rm(obstacle, { recursive: true });
+  await replica.command('CONFIG', 'SET', 'rdb-key-save-delay', 60_000_000);
+  const pasted = paste(stdout);
+  await eventually(async () => expect(await replica.command('INFO')).toContain('rdb_bgsave_in_progress:1'));
+  await write(master);
+  expect(await master.command('WAIT', 1, 0)).toBe(1);
+
+  // FLUSHALL ends the slow snapshot, and saves an empty one.
+  await master.command('FLUSHALL');
+  expect(await pasted).toContain('PONG');
 });
 
 it('a cache whose backlog has displaced every key is in an outage', async () => {

@@ -31,6 +31,7 @@ function findingJson({ rule, severity, what, why, todo, about, question, command
       at: formatAddress(command.at),
       command: formatCommand(command),
       afterMs: command.afterMs,
+      until: command.until,
     })),
   };
 }

@@ -53,11 +53,12 @@ function stepLines({ at, commands }: Step, context: ShellContext): string[] {
   return [...sleep, loop, ...body.map((line) => `  ${line}`), 'done'];
 }
 
-function cliLine(at: NodeAddress, target: string, { args }: Command, context: ShellContext): string {
+function cliLine(at: NodeAddress, target: string, { args, until }: Command, context: ShellContext): string {
   const shellArgs = [...accessFlags(at, context), ...args].map((arg) =>
     arg === nodePassword ? `"$${authPassVariable(context)}"` : quote(String(arg), 'shell'),
   );
-  return [...loginPrefix(at, context), 'redis-cli', target, ...shellArgs].join(' ');
+  const line = [...loginPrefix(at, context), 'redis-cli', target, ...shellArgs].join(' ');
+  return until ? `until ${line} | grep ${until}; do sleep 1; done` : line;
 }
 
 /** redis-cli sends `REDISCLI_AUTH` to every server. The password of nodes with TLS must not reach one in plain text. */
