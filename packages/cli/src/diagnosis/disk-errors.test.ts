@@ -20,7 +20,7 @@ const [saveReplica, saveMaster] = [`BGSAVE and ${wait}`, 'BGSAVE at 10.0.0.1:637
 it.each<[string, Fields, Fields, string[]]>([
   ['the snapshots', rdb, rdb, [saveReplica, saveMaster]],
   ['the append-only files', aof, aof, [wait, '']],
-  ['both kinds of file', { ...aof, ...rdb }, { ...aof, ...rdb }, [saveReplica, '']],
+  ['both kinds of file', { ...aof, ...rdb }, { ...aof, ...rdb }, [saveReplica, saveMaster]],
   ['different files', rdb, aof, [wait, saveMaster]],
 ])('a replica is fixed before the master if %s fail', (_, master, replica, steps) => {
   const change = { '10.0.0.1': failing('10.0.0.1', master), '10.0.0.2': failing('10.0.0.2', replica) };

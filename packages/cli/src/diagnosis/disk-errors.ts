@@ -35,7 +35,7 @@ function masterAdvice(master: NodeSnapshot, replicas: readonly NodeSnapshot[]): 
     replicas.length > 0
       ? `Fix ${names} first, because the master's next write would crash ${plural(replicas, 'it', 'them')}. Once every replica replies to PING with PONG, fix the master's disk error`
       : 'Fix the disk error';
-  if (cannotAppend(master)) return `${fix}. ${logHint} ${retryHint}`;
+  if (!cannotSave(master)) return `${fix}. ${logHint} ${retryHint}`;
   return {
     text: `${fix}, then save a snapshot. ${logHint}`,
     question: replicas.length > 0 ? 'Does every replica reply with PONG?' : undefined,

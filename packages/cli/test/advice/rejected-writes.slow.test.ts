@@ -1,7 +1,17 @@
-import { mkdir, rm } from 'node:fs/promises';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdir, mkdtempDisposable, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
-import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
+import {
+  type Cluster,
+  type ClusterNode,
+  eventually,
+  serverBinary,
+  startCluster,
+} from '@switchmaster/testing';
 import { expect, it } from 'vitest';
+import { quote } from '../../src/terminal/quote.ts';
 import { assertNoLeaks } from '../doctor-support.ts';
 import { paste } from './paste.ts';
 import { type Nodes, runOn, slowSentinels, snapshotFile, unwrapped } from './support.ts';
@@ -82,6 +92,34 @@ it.runIf(isRedis7OrLater)('the only replica keeps confirming writes while it sav
   await master.command('FLUSHALL');
   expect(await pasted).toContain('PONG');
 });
+
+const hasPrlimit = spawnSync('prlimit', ['--version']).status === 0;
+
+it.runIf(hasPrlimit)(
+  'writes resume after both the append-only file and the snapshot have failed',
+  async () => {
+    // A server that ignores SIGXFSZ gets an error at the limit of a file's size, as on a full disk.
+    await using folder = await mkdtempDisposable(join(tmpdir(), 'switchmaster-server-'));
+    const server = join(folder.path, 'server');
+    const script = `#!/bin/sh\ntrap '' XFSZ\nexec ${quote(serverBinary(), 'shell')} "$@"\n`;
+    await writeFile(server, script, { mode: 0o700 });
+    const nodeConfig = { ...saving, appendonly: 'yes', appendfsync: 'everysec' };
+    await using cluster = await startCluster({ ...slowSentinels, replicas: 0, server, nodeConfig });
+    const [master] = cluster.nodes as Nodes;
+    const limitFiles = (size: string) => execFileSync('prlimit', [`--pid=${master.pid}`, `--fsize=${size}:`]);
+    limitFiles('1');
+    await write(master);
+    await master.command('BGSAVE');
+    await eventually(async () =>
+      expect(await master.command('INFO')).toMatch(/rdb_last_bgsave_status:err[^]*aof_last_write_status:err/),
+    );
+    const { stdout } = await runOn(cluster, 'doctor');
+
+    limitFiles('unlimited');
+    await paste(stdout);
+    expect(await eventually(() => write(master))).toBe('OK');
+  },
+);
 
 it('a cache whose backlog has displaced every key is in an outage', async () => {
   const nodeConfig = { 'maxmemory-policy': 'allkeys-lru', 'repl-backlog-size': '64mb' };
