@@ -34,8 +34,8 @@ export type Precondition = (snapshot: Snapshot) => string | undefined;
 export interface Backup {
   /** Whole sentences. */
   readonly text: string;
-  /** Its arguments are options of redis-cli, and not a Redis command. */
-  readonly command?: Command;
+  /** The arguments of the first are options of redis-cli, and not a Redis command. */
+  readonly commands?: readonly Command[];
 }
 
 /** What to do about a finding. */
@@ -75,8 +75,10 @@ export function renderAdvice(
   return backup ? { ...rendered, backup, todo: `${formatBackup(backup)} ${rendered.todo}` } : rendered;
 }
 
-function formatBackup({ text, command }: Backup): string {
-  return command ? `${text} Run redis-cli ${formatSteps([command])}.` : text;
+function formatBackup({ text, commands }: Backup): string {
+  return commands
+    ? `${text} Run redis-cli ${commands.map((one) => formatSteps([one])).join(', then ')}.`
+    : text;
 }
 
 function renderCommands(

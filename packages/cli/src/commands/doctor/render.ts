@@ -74,8 +74,8 @@ function renderFindings(findings: readonly Diagnosis[], { colors, width, lines }
     paragraph(label, text),
     ...lines(toRun).map((line) => `       ${line}`),
   ];
-  const backupStep = backup?.command
-    ? step('do', `${backup.text} Run:`, [backup.command])
+  const backupStep = backup?.commands
+    ? step('do', `${backup.text} Run:`, backup.commands)
     : backup && step('do', backup.text, []);
   const steps = [...(backupStep ?? []), ...step(backup ? 'then' : 'do', intro, commands)];
   return [title, ...body, paragraph('why', why), ...steps].join('\n');

@@ -40,7 +40,7 @@ it.each<[string, Record<string, string>, string, boolean]>([
   const second = { role: 'master', replicates: undefined, info: info('10.0.0.2', fields) } as const;
   const snapshot = healthySnapshot({ ...nodes({ '10.0.0.2': second }), ...settings({ flags }) });
   const backup =
-    /^Back it up now.* redis-cli --rdb backup-10.0.0.2-6379-20300101T000000Z.rdb at 10.0.0.2:6379\./;
+    /^Back it up now.* redis-cli --rdb backup-10.0.0.2-6379-20300101T000000Z.rdb at 10.0.0.2:6379, then ROLE/;
   expect(backup.test(runRules(snapshot, [staleMaster])[0]?.todo ?? '')).toBe(hasBackup);
 });
 
