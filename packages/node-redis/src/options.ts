@@ -93,6 +93,9 @@ export const defaultConnectTimeoutMs = 5000;
 /** The default wait for a master. node-redis' own timeouts end before a failover does. */
 export const defaultWaitMs = 60_000;
 
+/** node-redis' own default. A shorter wait for a pool's client would fail commands in a burst on a healthy server. */
+export const libraryAcquireTimeoutMs = 3000;
+
 /** Whether the application has set a timeout for commands. `undefined` turns it off in node-redis. */
 export function hasTimeout({ commandOptions }: Pick<ClientOptions, 'commandOptions'>): boolean {
   return 'timeout' in { ...commandOptions };

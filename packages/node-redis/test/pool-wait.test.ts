@@ -23,6 +23,8 @@ describe.each(libraries)('%s: a command that waits for a client of the pool', (_
   test.each([
     [{}, {}, [60_000]],
     [{ commandOptions: { timeout: 40_000 } }, {}, [40_000]],
+    [{ commandOptions: { timeout: 250 } }, {}, [3000]],
+    [{ commandOptions: { timeout: 250 } }, { acquireTimeout: 1000 }, [1000]],
     [noTimeout, {}, []],
     [noTimeout, { acquireTimeout: 30_000 }, [30_000]],
     [{ commandOptions: { timeout: 40_000 } }, { acquireTimeout: 0 }, []],
