@@ -152,8 +152,6 @@ export function countedSentinels(snapshot: Snapshot): SentinelSnapshot[] {
  * majority. In a tie, the vote of a leader loses: it has adopted the epoch of a later failover, but not its result.
  */
 export function masterOf(snapshot: Snapshot): NodeSnapshot | undefined {
-  // The snapshot of a standalone server has only that node.
-  if (snapshot.sentinels.length === 0) return snapshot.nodes[0];
   const votes = new Map<string, number>();
   const leads = ({ master }: SentinelSnapshot): number => Number(hasFlag(master, 'failover_in_progress'));
   const sentinels = monitoringSentinels(snapshot).toSorted((a, b) => leads(a) - leads(b));

@@ -12,8 +12,7 @@ import {
 } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { quote } from '../../src/terminal/quote.ts';
-import { assertNoLeaks, longTimeoutFlag } from '../doctor-support.ts';
-import { cli } from '../switchover-support.ts';
+import { assertNoLeaks } from '../doctor-support.ts';
 import { paste } from './paste.ts';
 import { type Nodes, runOn, slowSentinels, snapshotFile, unwrapped } from './support.ts';
 
@@ -175,24 +174,4 @@ it('a stopped replica is restarted, although the other one has no link', async (
 
   await cluster.restart(stopped);
   expect(await eventually(() => write(master))).toBe('OK');
-});
-
-it('watch --once fails for a standalone server only while it rejects writes', async () => {
-  const nodeUsers = ['user app on >secret +role +ping +info'];
-  await using cluster = await startCluster({ ...slowSentinels, replicas: 0, sentinels: 1, nodeUsers });
-  const [master] = cluster.nodes as Nodes;
-  const watch = () =>
-    cli(['watch', '--once', '--url', `redis://app:secret@${master.address}`, longTimeoutFlag]);
-  await write(master);
-  expect(await watch()).toMatchObject({ exitCode: 0 });
-
-  await master.command('CONFIG', 'SET', 'maxmemory', 1);
-  await expect(write(master)).rejects.toThrow('OOM');
-  const report = await watch();
-  expect([report.exitCode, unwrapped(report)]).toEqual([
-    1,
-    expect.stringMatching(/No writes.* Raise the limit/),
-  ]);
-  await master.command('CONFIG', 'SET', 'maxmemory', 0);
-  expect(await watch()).toMatchObject({ exitCode: 0 });
 });
