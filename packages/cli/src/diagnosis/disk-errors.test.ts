@@ -15,7 +15,7 @@ const failing = (host: string, fields: Fields): Partial<NodeSnapshot> => ({
 });
 
 const wait = 'PING (repeated until PONG) at 10.0.0.2:6379';
-const [saveReplica, saveMaster] = [`BGSAVE and ${wait}`, 'BGSAVE at 10.0.0.1:6379'];
+const [saveReplica, saveMaster] = [`BGSAVE SCHEDULE and ${wait}`, 'BGSAVE at 10.0.0.1:6379'];
 
 it.each<[string, Fields, Fields, string[]]>([
   ['the snapshots', rdb, rdb, [saveReplica, saveMaster]],

@@ -59,6 +59,7 @@ export function checkReplicaDisks(snapshot: Snapshot, severity: Severity): Findi
 
 /**
  * `SAVE` would block a replica that the master may need for writes, and it fails at once while the server retries by itself.
+ * Without `SCHEDULE`, `BGSAVE` would fail during a rewrite of the append-only file.
  * `PING` gets `MISCONF` for exactly as long as a write would crash the replica.
  */
 function replicaAdvice(replicas: readonly NodeSnapshot[]): Advice {
@@ -70,7 +71,7 @@ function replicaAdvice(replicas: readonly NodeSnapshot[]): Advice {
   return {
     text: `${fix} The last command waits until the error is gone. If it does not end, check the log again.`,
     commands: [
-      ...runAt(unsaved, ['BGSAVE']),
+      ...runAt(unsaved, ['BGSAVE', 'SCHEDULE']),
       ...runAt(replicas, ['PING']).map((ping): Command => ({ ...ping, until: 'PONG' })),
     ],
     preconditions: [],
