@@ -20,8 +20,8 @@ export function compareUser(
   if (!ours) return undefined;
   if (!theirs) return { kind: 'missing', onlyOnMaster: [], onlyOnReplica: [] };
   const isComparable = hasSameVersion(master, replica);
-  // A connection has the default user until it logs in, so CLIENT LIST does not prove that a disabled one has clients.
-  const hasClients = name !== 'default' || ours.isEnabled;
+  // A connection has the default user until it logs in, so only a sentinel's name proves that a disabled one has clients.
+  const hasClients = name !== 'default' || ours.isEnabled || master.sentinelUsers.includes(name);
   const masterLogins = hasClients ? [] : extraLogins(ours, theirs);
   const onlyOnMaster = isComparable ? [...masterLogins, ...extraPermissions(ours, theirs)] : [];
   const onlyOnReplica = isComparable ? [...extraLogins(theirs, ours), ...extraPermissions(theirs, ours)] : [];

@@ -59,6 +59,18 @@ it('a connection that has not logged in does not count as a client of the disabl
   expect(await check()).toEqual([]);
 });
 
+it('a sentinel does count as one', async () => {
+  await using cluster = await startCluster({ ...slowSentinels, nodePassword: 'secret' });
+  for (const node of cluster.nodes) {
+    await node.command('ACL', 'SETUSER', 'app', 'on', '>secret', 'allkeys', 'allchannels', '+@all');
+    await node.command('ACL', 'SETUSER', 'default', 'off');
+  }
+  const found = ofRule('client-users', await findings(cluster, { ...longTimeouts, node: credentials }));
+  expect(found).toMatchObject([
+    { severity: 'problem', what: expect.stringContaining("'default'") as string },
+  ]);
+});
+
 it('a user with nopass is enabled only after it has got a password', async () => {
   await using cluster = await startCluster(options);
   const [master] = cluster.nodes as Nodes;

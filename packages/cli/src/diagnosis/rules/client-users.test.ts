@@ -73,7 +73,10 @@ it.each<[string, User, User, string[]]>([
   ],
   ['is disabled only on a replica', {}, disabled, ['problem']],
 ])('the default user %s', (_, onMaster, onReplica, severities) => {
-  const node = (user: User) => ({ users: new Map([['default', users(user).get('app') as AclUser]]) });
+  const node = (user: User) => ({
+    sentinelUsers: [],
+    users: new Map([['default', users(user).get('app') as AclUser]]),
+  });
   const change = { '10.0.0.1': node(onMaster), '10.0.0.2': node(onReplica), '10.0.0.3': node(onMaster) };
   const found = clientUsers.check(healthySnapshot(nodes(change)));
   expect(found.map(({ severity }) => severity)).toEqual(severities);
