@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { RequestQueue } from '../../src/engine/sending/request-queue.ts';
 import { TestDriver } from './support.ts';
 
 const count = 20_000;
@@ -37,4 +38,17 @@ test.each(Object.entries(failovers))('a backlog stays unparsed through %s', (_, 
   expect(driver.engine.state.kind).toBe('ready');
   expect(requests.held.commands).toBe(count + 1);
   expect(requests.head.length).toBeLessThanOrEqual(2);
+});
+
+test('so it does if the arrivals of blocking commands are recorded', () => {
+  const queue = new RequestQueue(true);
+  queue.append(Buffer.from('GET a\r\n'.repeat(count) + 'BLPOP a 1\r\nBLPOP'), false, 10);
+  queue.append(Buffer.from(' b 1\r\n'), false, 20);
+  queue.backdateBlocking();
+  queue.append(Buffer.from('BLPOP c 1\r\n'), false, 30);
+  expect(queue.head).toEqual([]);
+  const pops = (): unknown[] => [0, 1, 2].map((at) => queue.at(count + at)?.timeoutFrom);
+  expect(pops()).toEqual([10, 20, undefined]);
+  queue.backdateBlocking();
+  expect(pops()).toEqual([10, 20, 30]);
 });

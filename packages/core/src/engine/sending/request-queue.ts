@@ -16,6 +16,12 @@ interface Visitor {
   bytes: number;
 }
 
+/** When the input had reached the offset `end`. */
+interface Chunk {
+  readonly end: number;
+  readonly at: number;
+}
+
 /**
  * The commands that have not been sent. Only complete commands are dequeued. A request takes ten times the memory of a
  * short command's bytes, so a backlog is parsed only as it leaves.
@@ -30,9 +36,11 @@ export class RequestQueue {
   #masterOnlyBytes = 0;
   /** When each blocking command arrived. */
   readonly #arrivals: WeakMap<Request, number> | undefined;
-  #appendedAt = 0;
+  readonly #chunks = new Queue<Chunk>();
+  /** Offsets in the input: what has been appended, parsed, and covered by {@link backdateBlocking}. */
+  readonly #offsets = { appended: 0, parsed: 0, backdated: 0 };
 
-  /** `recordsArrivals` enables {@link backdateBlocking}. Every chunk is then parsed when the next one arrives. */
+  /** `recordsArrivals` enables {@link backdateBlocking}. */
   constructor(recordsArrivals: boolean = false) {
     this.#arrivals = recordsArrivals ? new WeakMap() : undefined;
   }
@@ -67,6 +75,8 @@ export class RequestQueue {
     this.#lookahead = undefined;
     if (this.#visitors.length > 0) this.#visitors = [];
     this.bytes = this.#masterOnlyBytes = 0;
+    this.#offsets.parsed = this.#offsets.appended;
+    while (this.#chunks.shift());
   }
 
   /** The complete commands, for reading only: those after {@link head} are temporary copies. */
@@ -84,19 +94,17 @@ export class RequestQueue {
 
   /** With `masterOnly`, the commands in this chunk and all unparsed commands before it are not sent to a replica. */
   append(chunk: Buffer, masterOnly: boolean = false, now: number = 0): void {
-    // Parse the earlier chunks while their time of arrival is known.
-    if (this.#arrivals) while (this.#parse());
     this.#input.append(chunk);
     this.#lookahead?.parser.append(chunk);
     this.bytes += chunk.length;
-    this.#appendedAt = now;
+    if (this.#arrivals) this.#chunks.push({ end: (this.#offsets.appended += chunk.length), at: now });
     if (masterOnly) this.#masterOnlyBytes = this.#input.bytes;
   }
 
   /** Makes the timeout of each queued blocking command run from its arrival, as if it had been sent then. */
   backdateBlocking(): void {
     if (!this.#arrivals) return;
-    while (this.#parse());
+    this.#offsets.backdated = this.#offsets.appended;
     for (const request of this.head) request.timeoutFrom ??= this.#arrivals.get(request);
   }
 
@@ -108,7 +116,7 @@ export class RequestQueue {
 
   /** Puts requests that must be resent at the front of the queue. */
   requeue(requests: readonly Request[]): void {
-    this.#parsed.prepend(requests);
+    if (requests.length > 0) this.#parsed.prepend(requests);
     for (const { size } of requests) this.bytes += size;
   }
 
@@ -149,12 +157,21 @@ export class RequestQueue {
   #accept(request: Request): void {
     request.masterOnly = this.#masterOnlyBytes > 0;
     if (request.masterOnly) this.#masterOnlyBytes -= request.size;
-    if (request.command.isBlocking) this.#arrivals?.set(request, this.#appendedAt);
+    if (this.#arrivals) this.#recordArrival(request, this.#arrivals);
     if (this.#lookahead) count(this.#lookahead, request, -1);
     if (this.#lookahead && this.#input.bytes <= this.#lookahead.parser.bytes) this.#lookahead = undefined;
     if (this.#visitors.length > 0) this.#visit(request);
     if (isBlank(request)) this.bytes -= request.size;
     else this.#parsed.push(request);
+  }
+
+  #recordArrival(request: Request, arrivals: WeakMap<Request, number>): void {
+    const end = (this.#offsets.parsed += request.size);
+    while ((this.#chunks.peek()?.end ?? Infinity) < end) this.#chunks.shift();
+    const at = this.#chunks.peek()?.at;
+    if (!request.command.isBlocking || at === undefined) return;
+    arrivals.set(request, at);
+    if (end <= this.#offsets.backdated) request.timeoutFrom = at;
   }
 
   #visit(request: Request): void {
