@@ -88,6 +88,11 @@ export function isSwitchmasterError(value: unknown): value is SwitchmasterError 
   return hasBrand(value, errorBrand);
 }
 
+/** Tests only the code, because GLIDE's `ConnectionError` can have it too. */
+export function isInDoubt(error: unknown): boolean {
+  return typeof error === 'object' && error !== null && 'code' in error && error.code === 'IN_DOUBT';
+}
+
 /** The text of anything that was thrown. An application's error can have any `message`, such as a validation result. */
 export function messageOf(error: unknown): string {
   const message: unknown = Error.isError(error) || error instanceof Error ? error.message : error;

@@ -1,5 +1,4 @@
-import { isSwitchmasterError, SwitchmasterError, type SwitchmasterErrorCode } from '../errors.ts';
-import { isInDoubt } from './retry-in-doubt.ts';
+import { isInDoubt, isSwitchmasterError, SwitchmasterError, type SwitchmasterErrorCode } from '../errors.ts';
 import { classifyServerError, isDemotion } from './server-errors.ts';
 
 /** These errors have no code, and core cannot import their classes. */

@@ -1,6 +1,5 @@
-import { isInDoubt } from '../commands/retry-in-doubt.ts';
 import { shared } from '../cross-copy.ts';
-import { isSwitchmasterError, messageOf } from '../errors.ts';
+import { isInDoubt, isSwitchmasterError, messageOf } from '../errors.ts';
 import type { Resolver } from './types.ts';
 
 /** The errors of commands that `@switchmaster/telemetry` counts and the NestJS module logs. */
