@@ -1,4 +1,4 @@
-import { createResolver, type DurableWriteOptions, type Resolver } from '@switchmaster/core';
+import { createResolver, retryInDoubt, type DurableWriteOptions, type Resolver } from '@switchmaster/core';
 import { describeReplicaShortage, replicaWaitMs } from '@switchmaster/core/internal';
 import { createRedis, sentinelConnection } from '@switchmaster/ioredis';
 import { createClient, createClientPool, createSentinel } from '@switchmaster/node-redis';
@@ -99,20 +99,37 @@ test('a waiting write counts for its resolver until its stream closes', async ()
 });
 
 test.each([
-  [10_000, 1000, false],
-  [15_000, 15_000, false],
-  [86_400_000, 15_000, true],
-])(
-  'the write of a client with a timeout of %i ms counts towards a limit of %i ms: %s',
-  async (timeoutMs, limitMs, counts) => {
-    const own = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
-    onTestFinished(() => own.close());
-    const redis = ioredis(createRedis(own, { durable: { timeoutMs } }));
-    void redis.incr('a').catch(() => {});
-    await eventually(() => expect(describeReplicaShortage(own)).toMatch(/waiting: 0 of 1 replicas/));
-    expect(replicaWaitMs(own, limitMs) > 0).toBe(counts);
-  },
-);
+  [10_000, false],
+  [86_400_000, true],
+])('the write of a client with a timeout of %i ms counts: %s', async (timeoutMs, counts) => {
+  const own = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+  onTestFinished(() => own.close());
+  const redis = ioredis(createRedis(own, { durable: { timeoutMs } }));
+  void redis.incr('a').catch(() => {});
+  await eventually(() => expect(describeReplicaShortage(own)).toMatch(/waiting: 0 of 1 replicas/));
+  expect(replicaWaitMs(own) > 0).toBe(counts);
+});
+
+test('neither does a write behind a blocking read', async () => {
+  const own = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+  onTestFinished(() => own.close());
+  const redis = ioredis(createRedis(own, { durable: true, ...noRetryLimit }));
+  void redis.xread('BLOCK', 0, 'STREAMS', 'empty', 0).catch(() => {});
+  const clientList = (): Promise<unknown> => master.command('CLIENT', 'LIST');
+  await eventually(async () => expect(await clientList()).toMatch(/flags=b .*cmd=xread/));
+  void redis.incr('a').catch(() => {});
+  await eventually(async () => expect(await clientList()).toMatch(/qbuf=[1-9]\d* .*cmd=xread/));
+  expect(replicaWaitMs(own)).toBe(0);
+});
+
+test('a pipeline that times out during the check is rejected by retryInDoubt(), and withdrawn whole', async () => {
+  const redis = ioredis(createRedis(resolver, { durable: true, commandTimeout: 1000 })).on('error', () => {});
+  await eventually(() => redis.ping());
+  const error = await retryInDoubt(() => redis.pipeline().get('b').set('b', 1).exec()).catch(
+    (thrown: unknown) => thrown,
+  );
+  expect(String(error)).toBe('Error: Command timed out');
+});
 
 test('a socket timeout that ends each connection during its check does not keep a write waiting', async () => {
   const options = { durable: { timeoutMs: 1000 }, socketTimeout: 1200 };

@@ -1,5 +1,6 @@
 import { now } from '../clock.ts';
 import { shared } from '../cross-copy.ts';
+import { isBlocked } from '../engine/connection.ts';
 import { mainConnection, type Engine } from '../engine/state.ts';
 import { defaultDurableTimeoutMs } from '../options/client.ts';
 import type { Resolver } from '../resolver/types.ts';
@@ -19,14 +20,10 @@ export function trackReplicaWaits(resolver: Resolver, engine: Engine): () => voi
   return () => void all.delete(engine);
 }
 
-/**
- * For how long the resolver's durable clients have been waiting for replicas, or 0. Only those count whose timeout is longer
- * than `limitMs` and the default, because the others soon get an error.
- */
-export function replicaWaitMs(resolver: Resolver, limitMs: number = 0): number {
-  const minTimeoutMs = Math.max(limitMs, defaultDurableTimeoutMs);
+/** For how long the resolver's durable clients with a long timeout, or none, have been waiting for replicas. The others soon get an error. */
+export function replicaWaitMs(resolver: Resolver): number {
   const counted = enginesOf(resolver).filter(
-    ({ options }) => (options.durable?.timeoutMs ?? 0) > minTimeoutMs,
+    ({ options }) => (options.durable?.timeoutMs ?? 0) > defaultDurableTimeoutMs,
   );
   return counted.reduce((longest, engine) => Math.max(longest, waitMsOf(engine)), 0);
 }
@@ -47,7 +44,8 @@ function enginesOf(resolver: Resolver): Engine[] {
 
 function waitMsOf(engine: Engine): number {
   const main = mainConnection(engine);
-  if (main?.durability.kind === 'checking') return now() - main.durability.since;
+  // A check behind a blocking read has not begun.
+  if (main?.durability.kind === 'checking') return isBlocked(main) ? 0 : now() - main.durability.since;
   const reply = main?.reader.messages.peek();
   return reply?.exchange?.durable?.confirmation.status === 'pending' ? now() - reply.readAt : 0;
 }

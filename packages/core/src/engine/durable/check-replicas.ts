@@ -1,4 +1,4 @@
-import { commandInfo } from '../../commands/table.ts';
+import { commandInfo, type CommandKind } from '../../commands/table.ts';
 import type { ParsedDurable } from '../../options/client.ts';
 import type { Connection } from '../connection.ts';
 import type { Request } from '../protocol/request.ts';
@@ -28,7 +28,13 @@ interface Check extends RepeatedWait {
   info: string | undefined;
 }
 
-/** How many of the requests can be sent before a check. */
+/** The check must run as the user of the write, and must not delay a handshake or a subscription. */
+const setsUpConnection: ReadonlySet<CommandKind> = new Set(['setting', 'client', 'subscription', 'reset']);
+
+/**
+ * How many of the requests can be sent before a check. Reads wait with the write, because ioredis aborts a pipeline that has
+ * some of its replies, and cannot withdraw the rest at its timeout.
+ */
 export function countBeforeCheck(connection: Connection, requests: readonly Request[]): number {
   const { durability } = connection;
   if (durability.kind === 'confirmed') return requests.length;
@@ -37,7 +43,10 @@ export function countBeforeCheck(connection: Connection, requests: readonly Requ
     needsReplicas(request) && (!durability.checked?.has(request) || needsLookup(connection, request));
   const first = requests.findIndex(isUnchecked);
   if (first === -1) return requests.length;
-  if (acceptsInternal({ session: connection.reader.predict() })) return first;
+  const session = connection.reader.predict();
+  if (acceptsInternal({ session }))
+    return requests.slice(0, first).findLastIndex(({ command }) => setsUpConnection.has(command.kind)) + 1;
+  if (!session.transaction) return 1;
   const endOfTransaction = requests.findIndex(
     ({ command: { kind } }) => kind === 'exec' || kind === 'discard',
   );
@@ -105,9 +114,10 @@ function isStillNeeded(check: Check): boolean {
   return canRepeat(check) && connection.traffic === 'flowing' && engine.requests.head.some(needsReplicas);
 }
 
-function endCheck({ engine, connection }: Check, durability: Durability): void {
+function endCheck({ engine, connection, waitedMs }: Check, durability: Durability): void {
   connection.durability = durability;
-  engine.requests.backdateBlocking();
+  // A library may have given up on a blocking pop meanwhile.
+  if (waitedMs > shortWaitMs) engine.requests.backdateBlocking();
 }
 
 function queuedRequests({ requests }: Engine): WeakSet<Request> {

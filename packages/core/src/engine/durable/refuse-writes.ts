@@ -10,8 +10,11 @@ import { adviceFor } from './repeated-wait.ts';
 export function refusalOf({ engine, connection, session }: Draft, request: Request): Buffer | undefined {
   const { shortage } = engine;
   const { name, kind, effect } = request.command;
-  if (connection.durability.kind !== 'lacking' || !shortage || effect !== 'write') return undefined;
+  const { durability } = connection;
+  if (durability.kind !== 'lacking' || !shortage || effect !== 'write') return undefined;
   if (session.transaction && kind !== 'exec') return undefined;
+  // The replicas may be back, and there is no time for a check.
+  if (engine.facts.mayExitSoon() && !durability.checked?.has(request)) return undefined;
   shortage.rejectedAt = engine.now;
   debug?.(describeAction('reject', request, `It was not sent, because ${shortage.reason}.`));
   const why = `because ${shortage.reason}. ${adviceFor(engine)}.`;

@@ -40,16 +40,16 @@ test.each<[title: string, options: TestOptions, history: string]>([
     limited,
     `
     ${opened}
-    client: GET a, SET a 1
+    client: GET a
       to A: GET a
+    client: GET b, SET a 1
       to A: ${check}
     client: GET c
-    A: $-1
+    A: $-1|:0|:1
+      to A: GET b, SET a 1, GET c, PUBLISH, WAIT 1 500
       to client: $-1
-    A: :0|:1
-      to A: SET a 1, GET c, PUBLISH, WAIT 1 500
-    A: +OK|$-1|:0|:1
-      to client: +OK|$-1
+    A: $-1|+OK|$-1|:0|:1
+      to client: $-1|+OK|$-1
     client: SET a 2
       to A: SET a 2, PUBLISH, WAIT 1 500`,
   ],
@@ -129,10 +129,10 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: WAIT 1 900`,
   ],
   [
-    'after a signal, the first write cannot wait for a check',
+    'after a signal, a write cannot wait for a check, and an earlier one does not refuse it',
     limited,
     `
-    ${opened}
+    ${afterRefusal}
     set mayExitSoon
     client: SET a 1
       to A: SET a 1, PUBLISH, WAIT 1 100`,
@@ -276,14 +276,12 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: CHECKED.GET a
     A: *1|*3|$11|checked.set|:2|*1|+write
     ${firstTimeout()}
-      to A: PING
       to A: COMMAND INFO checked.get, ${check}
-    A: +PONG|*1|*3|$11|checked.get|:2|*1|+readonly
-      to client: ${refusal}
-    A: :0|:0
-      to A: CHECKED.GET a
-    A: :1
-      to client: :1`,
+    A: *1|*3|$11|checked.get|:2|*1|+readonly
+    ${firstTimeout()}
+      to A: PING, CHECKED.GET a
+    A: +PONG|:1
+      to client: ${refusal}|:1`,
   ],
   [
     'a write that may have run before stays in doubt',
@@ -329,6 +327,17 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: PING
     A: +PONG
       to client: *-1`,
+  ],
+  [
+    'a check that succeeds at once does not shorten the timeout of a pop',
+    { ...limited, blockingGraceMs: 50 },
+    `
+    ${opened}
+    client: BLPOP q 0.01
+      to A: ${check}
+    pass 90
+    A: :0|:1
+      to A: BLPOP q 0.01, PUBLISH, WAIT 1 500`,
   ],
   [
     'after the end of the input, a write waits for 500 ms',
